@@ -163,7 +163,7 @@ final class Differential implements AutoCloseable {
         });
         ListenerPortMXBean port = start(scenario, engine, 3, way, bean);
         put(scenario);
-        await().until(() -> port.getState().equals("STOPPED") || isMoved() && isThere(scenario));
+        await().until(() -> port.getState().equals("STOPPED") || hasArrived(scenario));
         String left = "deliveries " + bean.seen().size() + ", port " + port.getState() + " " + port.getStoppedBy()
                 + left();
         heal();
@@ -195,10 +195,13 @@ final class Differential implements AutoCloseable {
         await().until(() -> port.getState().equals("STOPPED") || isMoved());
     }
 
-    /** A connection consumer gets what is not persistent outside its unit of work, before anything is put. */
-    boolean isThere(Scenario scenario) {
-        return scenario.message().isPersistent() || scenario.isTakenByNothing()
-                || site.depth("BOQ") > 0 || site.depth("DLQ") > 0;
+    /**
+     * A connection consumer gets what is not persistent outside its unit of work, so all queues are empty until it is
+     * put. Therefore this looks for the put first, and then for its commit.
+     */
+    boolean hasArrived(Scenario scenario) {
+        return (scenario.message().isPersistent() || scenario.isTakenByNothing()
+                || site.depth("BOQ") > 0 || site.depth("DLQ") > 0) && isMoved();
     }
 
     /** Also committed: the queue may be empty before what was got from it is committed elsewhere. */

@@ -59,7 +59,7 @@ class LocalConsumerDifferentialTest {
                 connection) {
             connection.createConnectionConsumer(session.createQueue("Q1"), null, sessions, 1);
             connection.start();
-            await().until(() -> site.isMoved() && site.isThere(scenario) || isKept());
+            await().until(() -> site.hasArrived(scenario) || isKept());
         }
         assertThat(deliveries).hasValue(3);
         return site.left();

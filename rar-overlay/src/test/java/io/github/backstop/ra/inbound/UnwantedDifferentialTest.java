@@ -52,7 +52,7 @@ class UnwantedDifferentialTest {
             for (Scenario scenario : SCENARIOS) {
                 site.prepare(scenario, Engine.IBM, 3);
                 site.put(scenario);
-                await().until(() -> site.isMoved() && site.isThere(scenario));
+                await().until(() -> site.hasArrived(scenario));
                 LEFT_BY_CLIENT.put(scenario, site.left());
             }
         }
