@@ -214,7 +214,9 @@ class ReadAllMembersTest {
             port.tryNow("alice");
             await().until(() -> port.getRolledBack() > failures);
         }
+        await().until(() -> port.isPaused() && !port.getNextAttempt().isEmpty());
         databaseDown.set(false);
+        port.tryNow("alice"); // the pause has grown to a minute
 
         await().until(() -> port.getCommitted() == 3);
         assertThat(group.depth(1, "BOQ") + group.depth(2, "BOQ")).isZero();
