@@ -5,7 +5,7 @@ import io.github.backstop.port.internal.platform.DispatchThread;
 import io.github.backstop.ra.inbound.ConsumerWatch;
 import io.github.backstop.ra.inbound.DeliveryLoop;
 import io.github.backstop.ra.inbound.Finder;
-import io.github.backstop.ra.inbound.InboundMessage;
+import io.github.backstop.ra.inbound.InboundLog;
 import io.github.backstop.ra.inbound.PooledSession;
 import io.github.backstop.ra.inbound.PortDestination;
 import jakarta.jms.ConnectionConsumer;
@@ -24,7 +24,7 @@ final class AsfFinder implements Finder {
 
     AsfFinder(DeliveryLoop loop) {
         this.loop = loop;
-        thread = new DispatchThread(name -> InboundMessage.UNKNOWN_THREAD.log(loop.source().port(), name));
+        thread = new DispatchThread(name -> InboundLog.UNKNOWN_THREAD.log(loop.source().port(), name));
     }
 
     @Override

@@ -87,7 +87,7 @@ final class BackoutQueueSearch {
         for (int ticks = 1; ticks <= LAST_PAUSE_TICKS && loop.isOpen(); ticks *= 2) {
             List<String> ids = newlyUnreadable(source);
             if (!ids.isEmpty()) {
-                InboundMessage.UNREADABLE_FOUND.log(loop.source().port(), String.join(", ", ids), causes());
+                InboundLog.UNREADABLE_FOUND.log(loop.source().port(), String.join(", ", ids), causes());
             }
             for (int tick = 0; tick < ticks && loop.isOpen(); tick++) {
                 loop.pause(TICK);

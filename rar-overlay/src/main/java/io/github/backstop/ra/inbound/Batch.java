@@ -59,7 +59,7 @@ final class Batch {
         endpoints.end();
         members.forEach((endpoint, guard) -> guard.ended(endpoint));
         if (endpoints.isUnexplained() && !members.isEmpty() && loop.isAdmitting()) {
-            InboundMessage.BATCH_ROLLED_BACK.log(loop.source().port(), members.size() + 1);
+            InboundLog.BATCH_ROLLED_BACK.log(loop.source().port(), members.size() + 1);
         }
     }
 

@@ -87,7 +87,7 @@ final class ClientLog implements Filter {
         MessageSource source = loop.source();
         String cause = Privacy.ofThisServer().ofPort(source.port()).text(error);
         loop.unreadable().noteCause(cause);
-        InboundMessage.UNREADABLE.log(source.port(), messageId, cause);
+        InboundLog.UNREADABLE.log(source.port(), messageId, cause);
         String origin = source.destination() instanceof PortTopic topic ? topic.subscription().topic()
                 : source.queue().name();
         JournalRecorder.OF_THIS_SERVER.failedOn(source.port(),

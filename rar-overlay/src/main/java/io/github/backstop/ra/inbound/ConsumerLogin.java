@@ -14,7 +14,7 @@ import java.util.concurrent.TimeUnit;
  * logins. So before it can see a message that has reached BOTHRESH, the port sends that login itself. After a refusal
  * the port closes the consumer and recovers, as the failed move would have made it do. Thread safe.
  *
- * <p>{@link PoisonFilter} covers the messages that fail elsewhere.
+ * <p>{@link RefusedLoginFilter} covers the messages that fail elsewhere.
  */
 public final class ConsumerLogin {
     /** A run of poison costs one such login in this time. */
@@ -34,7 +34,7 @@ public final class ConsumerLogin {
     }
 
     /** Call it once the consumer is open. A subscription's queue is asked now, while the login is accepted. */
-    public void guard(PoisonFilter.Target consumer) {
+    public void guard(RefusedLoginFilter.Target consumer) {
         PortDestination destination = loop.source().destination();
         try {
             queue = destination instanceof PortQueue own ? own : ManagedQueue.inquired(loop);
@@ -43,7 +43,7 @@ public final class ConsumerLogin {
             return;
         }
         if (!destination.isNonDurable() || (destination instanceof PortTopic topic && topic.subscription().shared())) {
-            new PoisonFilter(loop, queue, consumer).watch();
+            new RefusedLoginFilter(loop, queue, consumer).watch();
         }
     }
 

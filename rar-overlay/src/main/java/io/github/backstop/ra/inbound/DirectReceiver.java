@@ -86,7 +86,7 @@ public final class DirectReceiver {
 
     private void switchOff(String reason) {
         if (failed.compareAndSet(false, true) && loop.isOpen()) {
-            InboundMessage.NO_DIRECT_RECEIVE.log(loop.source().port(), reason);
+            InboundLog.NO_DIRECT_RECEIVE.log(loop.source().port(), reason);
         }
     }
 }

@@ -153,7 +153,7 @@ public final class HeapShortage {
         try {
             examine(loop, SearchedQueue.of(loop), null);
             if (!hasRoom()) {
-                InboundMessage.HEAP_SHORTAGE.log(loop.source().port(), longest, needed() >> 20);
+                InboundLog.HEAP_SHORTAGE.log(loop.source().port(), longest, needed() >> 20);
                 loop.activation.notAttempted();
                 throw new JMSException("the heap has no room for the next message (OutOfMemoryError)");
             }
@@ -187,7 +187,7 @@ public final class HeapShortage {
             if (damaged || (cause == null && hasRoom())) {
                 return end(failed);
             }
-            InboundMessage.HEAP_SHORTAGE.log(loop.source().port(), longest, needed() >> 20);
+            InboundLog.HEAP_SHORTAGE.log(loop.source().port(), longest, needed() >> 20);
         }
         if (needsConnection && mayReconnect(loop)) {
             return false;

@@ -22,7 +22,7 @@ public final class MigrationMode {
 
     public static void warn(String port, Connection connection) throws JMSException {
         if (isOn(connection)) {
-            InboundMessage.MIGRATION_MODE.log(port);
+            InboundLog.MIGRATION_MODE.log(port);
         }
     }
 

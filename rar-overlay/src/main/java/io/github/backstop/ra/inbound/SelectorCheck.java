@@ -90,7 +90,7 @@ public record SelectorCheck(String port, MqConnections connections, PortQueue qu
     private void faulty(String how) {
         if (queue.origin().selectors() != SelectorSupport.FAULTY) {
             queue.origin().foundSelectors(SelectorSupport.FAULTY);
-            InboundMessage.FAULTY_SELECTORS.log(port, how);
+            InboundLog.FAULTY_SELECTORS.log(port, how);
         }
     }
 }

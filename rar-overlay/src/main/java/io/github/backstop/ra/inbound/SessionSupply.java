@@ -103,9 +103,9 @@ final class SessionSupply {
             pool.add(session);
         } catch (JMSException | RuntimeException e) {
             boolean login = RefusedLogins.isRefusal(e);
-            pause = login ? PoisonFilter.RETRY : pause; // a port that works must not lock the account
+            pause = login ? RefusedLoginFilter.RETRY : pause; // a port that works must not lock the account
             if (loop.isOpen() && !(login && loop.reports.reconnectForNewSecret())) {
-                InboundMessage.FEWER_SESSIONS.log(loop.source().port(), MqFailure.explain(e), open.get(),
+                InboundLog.FEWER_SESSIONS.log(loop.source().port(), MqFailure.explain(e), open.get(),
                         loop.settings().maximumSessions());
             }
         } catch (Error e) {

@@ -37,7 +37,7 @@ final class Standby {
             return;
         }
         activation.standsBy(true);
-        InboundMessage.STANDBY.log(loop.source().port(), loop.source().queue().name());
+        InboundLog.STANDBY.log(loop.source().port(), loop.source().queue().name());
         loop.onOwnThread(() -> {
             try {
                 await(takeover);
@@ -56,7 +56,7 @@ final class Standby {
         } while (loop.isOpen() && !takeover.succeeds());
         if (loop.isOpen() && !loop.reports.isLost()) {
             loop.activation.tookOver();
-            InboundMessage.TOOK_OVER.log(loop.source().port(), loop.source().queue().name());
+            InboundLog.TOOK_OVER.log(loop.source().port(), loop.source().queue().name());
         }
     }
 }

@@ -44,7 +44,7 @@ final class UnitsOfWork {
         }
         if (wantsLocal.get()) {
             (xa ? obstacle() : Optional.of("the bean has no container transaction"))
-                    .ifPresentOrElse(why -> InboundMessage.NO_LOCAL_TRANSACTION.log(port, why), () -> local = true);
+                    .ifPresentOrElse(why -> InboundLog.NO_LOCAL_TRANSACTION.log(port, why), () -> local = true);
         }
     }
 
@@ -97,12 +97,12 @@ final class UnitsOfWork {
     /** The server has asked a session to prepare. The port uses XA until its bean is activated again. */
     void secondResourceJoined() {
         if (local && wantsLocal.compareAndSet(true, false)) {
-            InboundMessage.NO_LOCAL_TRANSACTION.log(loop.source().port(), "the bean uses a second resource");
+            InboundLog.NO_LOCAL_TRANSACTION.log(loop.source().port(), "the bean uses a second resource");
         }
     }
 
     void localSessionRefused(String why) {
         local = false;
-        InboundMessage.NO_LOCAL_TRANSACTION.log(loop.source().port(), "a further session was refused: " + why);
+        InboundLog.NO_LOCAL_TRANSACTION.log(loop.source().port(), "a further session was refused: " + why);
     }
 }

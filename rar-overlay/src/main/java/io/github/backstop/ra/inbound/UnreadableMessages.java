@@ -97,7 +97,7 @@ final class UnreadableMessages {
         }
         String id = messageId.orElse("(id unknown)");
         String why = FailureCause.of(cause).line();
-        InboundMessage.UNREADABLE.log(loop.source().port(), id, why);
+        InboundLog.UNREADABLE.log(loop.source().port(), id, why);
         if (unexplained.incrementAndGet() >= MOST_UNEXPLAINED) {
             loop.activation.consumerFailed(MOST_UNEXPLAINED + " gets in a row failed, the last of message " + id + ": "
                     + why + "; with BOTHRESH and BOQNAME on the queue, or the model queue of a topic, it is moved");
@@ -126,7 +126,7 @@ final class UnreadableMessages {
             }
             if (!refusalLogged) {
                 refusalLogged = true;
-                InboundMessage.MANAGED_QUEUE_REFUSED.log(loop.source().port(), failure.text());
+                InboundLog.MANAGED_QUEUE_REFUSED.log(loop.source().port(), failure.text());
             }
             return false;
         }

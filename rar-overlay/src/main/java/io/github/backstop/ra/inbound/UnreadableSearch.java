@@ -172,6 +172,6 @@ record UnreadableSearch(DeliveryLoop loop, SearchedQueue queue, int scan, Descri
             loop.pause(PAUSE);
         }
         // The client has moved it at BOTHRESH, or another session has it and will fail on it.
-        InboundMessage.UNREADABLE.log(loop.source().port(), message.messageId(), FailureCause.of(cause).line());
+        InboundLog.UNREADABLE.log(loop.source().port(), message.messageId(), FailureCause.of(cause).line());
     }
 }

@@ -4,7 +4,7 @@ package io.github.backstop.ra.nonasf;
 import com.ibm.mq.MQException;
 import io.github.backstop.port.requeue.RequeueRule;
 import io.github.backstop.ra.inbound.DeliveryLoop;
-import io.github.backstop.ra.inbound.InboundMessage;
+import io.github.backstop.ra.inbound.InboundLog;
 import io.github.backstop.ra.inbound.JmsLookup;
 import io.github.backstop.ra.inbound.ManagedQueue;
 import io.github.backstop.ra.inbound.PooledSession;
@@ -112,7 +112,7 @@ final class PoisonSweep {
             open(queue, null);
             target = examine(queue, null);
         } catch (JMSException | MQException e) {
-            InboundMessage.MOVES_REPEATED.log(loop.source().port(), MqFailure.of(e).text());
+            InboundLog.MOVES_REPEATED.log(loop.source().port(), MqFailure.of(e).text());
             target = nothing();
         }
     }

@@ -15,7 +15,7 @@ import java.util.Optional;
  * connection needs no login, so the port goes on with one that has a narrower selector. A subscription's selector is
  * fixed, so that consumer reads the managed queue.
  */
-public final class PoisonFilter {
+public final class RefusedLoginFilter {
     private static final Duration INTERVAL = Duration.ofSeconds(1);
     /** Only poison waits, so the port adds far fewer logins than one that is recovering. */
     static final Duration RETRY = Duration.ofMinutes(15);
@@ -32,7 +32,7 @@ public final class PoisonFilter {
     private final Target consumer;
 
     /** @param queue the port's own, or that of its durable or shared subscription */
-    PoisonFilter(DeliveryLoop loop, PortQueue queue, Target consumer) {
+    RefusedLoginFilter(DeliveryLoop loop, PortQueue queue, Target consumer) {
         this.loop = loop;
         source = loop.source();
         this.queue = queue;
@@ -65,7 +65,7 @@ public final class PoisonFilter {
             if (awaitAcceptedLogin(threshold)) {
                 loop.consumerLogin.setFiltered(false);
                 consumer.reopen(source.destination(), source.selector());
-                InboundMessage.POISON_MOVES.log(source.port());
+                InboundLog.POISON_MOVES.log(source.port());
                 watch();
             }
         } catch (JMSException | RuntimeException | Error e) {
@@ -98,7 +98,7 @@ public final class PoisonFilter {
             return false;
         }
         loop.activation.poisonWaits("its login was refused, so messages at BOTHRESH stay on the queue");
-        InboundMessage.POISON_WAITS.log(source.port(), threshold);
+        InboundLog.POISON_WAITS.log(source.port(), threshold);
         long nextTry = loop.time().nanos();
         Duration lastAge = RETRY;
         try {

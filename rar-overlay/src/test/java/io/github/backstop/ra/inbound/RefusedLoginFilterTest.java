@@ -36,7 +36,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Running ports whose login is being refused, while another server takes a message to BOTHRESH. */
 @Tag("client")
 @Tag("adapter")
-class PoisonFilterTest extends RefusingSite {
+class RefusedLoginFilterTest extends RefusingSite {
     private final AdapterLog log = new AdapterLog();
     private Connection otherServer;
     private Session otherSession;

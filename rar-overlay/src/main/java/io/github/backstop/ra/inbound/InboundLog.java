@@ -6,7 +6,7 @@ import io.github.backstop.ra.internal.log.RepeatedWarnings;
 import java.util.Locale;
 
 /** The log lines of the delivery loop. The ids are stable. */
-public enum InboundMessage {
+public enum InboundLog {
 
     CLOSE_TIMED_OUT("BSTP0370W", "the connection did not close within %s s (drainTimeout); it delivers nothing more "
             + "and closes in the background; check the network, and lower HBINT of the channel to notice outages "
@@ -53,7 +53,7 @@ public enum InboundMessage {
     private final String id;
     private final String pattern;
 
-    InboundMessage(String id, String pattern) {
+    InboundLog(String id, String pattern) {
         this.id = id;
         this.pattern = pattern;
     }
