@@ -225,6 +225,7 @@ public final class ListenerPort implements AutoCloseable {
      * of many ports can close together; {@link #leave}, {@link #suspend} or {@link #close} must follow.
      */
     public void closeGate(Object entering) {
+        guarded.deliveries.record.crashes().applicationStops();
         guarded.change(() -> guarded.deliveries.bar(entering));
     }
 
@@ -291,6 +292,7 @@ public final class ListenerPort implements AutoCloseable {
      * {@link StoppedBy#INITIAL_STATE}, so it raises no alert and does not survive a restart.
      */
     public CompletableFuture<PortState> hold() {
+        guarded.deliveries.record.crashes().applicationStops();
         return guarded.change(() -> {
             guarded.deliveries.record.states().applicationStops();
             return stop(StoppedBy.INITIAL_STATE, HELD);
@@ -328,6 +330,8 @@ public final class ListenerPort implements AutoCloseable {
         if (stopped == null) {
             return;
         }
+        // before the drain, which a supervisor may cut short with a kill
+        guarded.deliveries.record.crashes().applicationStops();
         guarded.events.deliver();
         new Drain(guarded).await(stopped);
         closeActions.forEach(Runnable::run);

@@ -18,6 +18,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A port behind a wrapped adapter starts after crashes in the deliveries of some messages. */
 @ExtendWith(QuietPortLog.class)
@@ -35,7 +37,7 @@ class CrashedDeliveryTest {
             }
         }
         return new PortFixture(builder -> builder.crashNotes(notes).crashTurn = new AtomicLong(Long.MIN_VALUE),
-                "retryFor", "60", "maximumSessions", "2").open();
+                "retryFor", "60", "maximumSessions", "2", "drainTimeout", "0").open();
     }
 
     private static boolean reachesBean(PortFixture fixture, String id, int count) {
@@ -58,6 +60,23 @@ class CrashedDeliveryTest {
         assertThat(record.isRecounted(new MessageKey("killer", Fingerprint.NONE))).isTrue();
         assertThat(fixture.port.outages().status()).isEmpty();
         record.left("killer");
+        assertThat(notes).isEmptyDirectory();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"closeGate", "hold", "close"})
+    @SuppressWarnings("FutureReturnValueIgnored") // the delivery never ends
+    void theFirstStepOfAnOrderlyStopDeletesTheNoteOfARunningDelivery(String step) {
+        PortFixture fixture = startAfter(0);
+        assertThat(reachesBean(fixture, "slow", 2)).isTrue();
+        assertThat(notes).isNotEmptyDirectory();
+
+        switch (step) {
+            case "closeGate" -> fixture.port.closeGate(fixture);
+            case "hold" -> fixture.port.hold();
+            default -> fixture.port.close();
+        }
+
         assertThat(notes).isEmptyDirectory();
     }
 

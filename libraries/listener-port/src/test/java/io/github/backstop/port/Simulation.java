@@ -47,13 +47,15 @@ final class Simulation {
     }
 
     private enum Fault { NONE, POISON, TOTAL, LONG_TOTAL, PARTIAL, HANG, REFUSED_PUTS, FULL, SUSPENSION, RESTART, CRASH,
-        KILLER, STOP }
+        KILLER, STOP, SHUTDOWNS_IN_A_DELIVERY }
 
     private static final class Sent {
         final QueueModel queue;
         final boolean needsService;
         Throwable poison;
         boolean kills;
+        /** So many more of its deliveries hang until the server is shut down. */
+        int hangs;
         boolean looksLikePoison;
         int failures;
         Instant firstFailure;
@@ -78,6 +80,7 @@ final class Simulation {
     private final List<String> processed = new ArrayList<>();
     private final List<String> story = new ArrayList<>();
     private final Map<SimulatedServer, Instant> deaths = new LinkedHashMap<>();
+    private final Set<SimulatedServer> shutDown = new HashSet<>();
     private final Map<SimulatedServer, Set<String>> failedInOutage = new LinkedHashMap<>();
     private Throwable outage;
     private boolean partial;
@@ -135,7 +138,11 @@ final class Simulation {
     }
 
     private Duration begun(Sent message, SimulatedServer server) {
-        if (message.kills) {
+        if (message.hangs > 0) {
+            message.hangs--;
+            shutDown.add(server);
+        }
+        if (message.kills || shutDown.contains(server)) {
             deaths.putIfAbsent(server, time.instant().plusSeconds(2));
             return Duration.ofDays(1);
         }
@@ -175,7 +182,8 @@ final class Simulation {
     void run() {
         List<Fault> faults = new ArrayList<>(List.of(Fault.values()));
         if (!timed) { // counts cannot tell these from poison
-            faults.removeAll(List.of(Fault.PARTIAL, Fault.CRASH, Fault.KILLER, Fault.STOP));
+            faults.removeAll(List.of(Fault.PARTIAL, Fault.CRASH, Fault.KILLER, Fault.STOP,
+                    Fault.SHUTDOWNS_IN_A_DELIVERY));
         }
         for (int phase = 0; phase < 5; phase++) {
             Fault fault = faults.get(random.nextInt(faults.size()));
@@ -237,6 +245,12 @@ final class Simulation {
             }
             case KILLER -> {
                 send(1).forEach(message -> message.kills = true);
+                send(6);
+                crashed = true;
+                catchUp();
+            }
+            case SHUTDOWNS_IN_A_DELIVERY -> {
+                send(1).forEach(message -> message.hangs = 6);
                 send(6);
                 crashed = true;
                 catchUp();
@@ -332,6 +346,9 @@ final class Simulation {
             deaths.entrySet().removeIf(death -> {
                 boolean due = !death.getValue().isAfter(time.instant());
                 if (due) {
+                    if (shutDown.remove(death.getKey())) {
+                        death.getKey().restart(Duration.ZERO); // the JVM then ends, with what has outlasted the drain
+                    }
                     death.getKey().kill(Duration.ofSeconds(10));
                 }
                 return due;

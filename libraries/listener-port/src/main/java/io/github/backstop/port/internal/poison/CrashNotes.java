@@ -51,7 +51,7 @@ public final class CrashNotes {
         void with(Path file, IOException cause);
     }
 
-    private record Running(MessageKey message, long turnEnds) { }
+    private record Running(MessageKey message, long turnEnds, Thread thread) { }
 
     private final Optional<Path> directory;
     private final AtomicLong turn;
@@ -121,7 +121,7 @@ public final class CrashNotes {
         } else if (before > 0 && turn.getAndUpdate(ends -> ends <= now ? turnEnds : ends) > now) {
             return Decision.WAIT;
         }
-        running.put(delivery, new Running(message, before > 0 ? turnEnds : Long.MIN_VALUE));
+        running.put(delivery, new Running(message, before > 0 ? turnEnds : Long.MIN_VALUE, Thread.currentThread()));
         directory.ifPresent(in -> write(in, message, before + 1));
         return Decision.DELIVER;
     }
@@ -144,6 +144,23 @@ public final class CrashNotes {
             turn.compareAndSet(ended.turnEnds(), Long.MIN_VALUE);
             forget(ended.message());
         }
+    }
+
+    /**
+     * The application stops in an orderly way, so the JVM may end in these deliveries through no fault of theirs. One
+     * that has called {@code System.exit} is the cause of that stop, and keeps its note.
+     */
+    public void applicationStops() {
+        running.forEach((delivery, noted) -> {
+            if (!isExiting(noted.thread())) {
+                end(delivery);
+            }
+        });
+    }
+
+    private static boolean isExiting(Thread thread) {
+        return Stream.of(thread.getStackTrace()).anyMatch(frame ->
+                frame.getClassName().equals(Runtime.class.getName()) && frame.getMethodName().equals("exit"));
     }
 
     /** The message has left its queue. */
