@@ -94,7 +94,7 @@ final class DecisionStore {
     }
 
     synchronized Contents scan() {
-        List.copyOf(unsaved.values()).forEach(this::add);
+        saveAgain();
         Map<BranchId, Decision> decisions = new HashMap<>(unsaved);
         Map<Path, String> unreadable = new TreeMap<>();
         for (Path file : files(unreadable)) {
@@ -109,6 +109,10 @@ final class DecisionStore {
         }
         return new Contents(decisions.values().stream().sorted(Comparator.comparing(Decision::since)).toList(),
                 unreadable);
+    }
+
+    private void saveAgain() {
+        List.copyOf(unsaved.values()).forEach(this::add);
     }
 
     private List<Path> files(Map<Path, String> unreadable) {

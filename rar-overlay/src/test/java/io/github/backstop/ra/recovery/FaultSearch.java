@@ -108,7 +108,7 @@ final class FaultSearch {
     /** Returns whether another process has been in this state, with at least as many faults to come. */
     boolean hasSeen(ServerRun run, String when, int faults) {
         List<Object> state = List.of(when, run.resources.stream().map(Resource::wholeState).toList(),
-                run.transactions.stream().map(Transaction::wholeState).toList(), disk.read(),
+                run.transactions.stream().map(Transaction::wholeState).toList(), disk.read(), run.diskHealth,
                 fingerprint.of(List.of(run.manager.state(), loader.classesWithState())));
         return visits.merge(state, new Visit(played, faults), (known, now) -> faults < known.faults() ? now : known)
                 .process() != played;

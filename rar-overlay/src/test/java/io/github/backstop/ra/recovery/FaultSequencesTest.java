@@ -22,8 +22,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * No sequence of kills, restarts, outages and refused scans splits a transaction or hides a branch in doubt. Each test
- * has a thread of its own, because JUnit's deep stack makes every exception slow.
+ * No sequence of kills, restarts, outages, refused scans and full disks splits a transaction or hides a branch in
+ * doubt. Each test has a thread of its own, because JUnit's deep stack makes every exception slow.
  */
 @Timeout(value = 30, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class FaultSequencesTest {
@@ -68,6 +68,14 @@ class FaultSequencesTest {
     @Test
     void twoFaults() throws Exception {
         searchWithOneTransaction(2, Resources.values());
+    }
+
+    /** It takes an outage, a full disk and a restart to lose a decision that is saved only once. */
+    @Tag("slow")
+    @ParameterizedTest
+    @EnumSource(names = {"BROKER_AND_DATABASE", "BROKER_AND_MQ"})
+    void threeFaultsAtOneCompleter(Resources resources) throws Exception {
+        play(new FaultSearch(directory, 1, 3, ""), Server.PAYARA, resources);
     }
 
     @Tag("recovery")
@@ -135,12 +143,22 @@ class FaultSequencesTest {
 
     @Tag("recovery")
     @ParameterizedTest(name = "without {0}")
+    @CsvSource({"Completion.saveUnlessSaved, BROKER_AND_DATABASE", "DecisionStore.saveAgain, BROKER_AND_MQ"})
+    void aDecisionMustBeSavedAgainAfterTheDisksRepair(String emptiedMethod, Resources resources) throws Exception {
+        FaultSearch search = new FaultSearch(directory, 1, 3, emptiedMethod).only("end as");
+
+        assertThatThrownBy(() -> search.run(ForgettingManager::withoutTimeLimit, resources.first, resources.second))
+                .hasMessageContainingAll("T1 end as [COMMITTED, ABSENT]", "the disk is repaired");
+    }
+
+    @Tag("recovery")
+    @ParameterizedTest(name = "without {0}")
     @CsvSource({
         "DatabaseMarker.write,              BROKER_AND_DATABASE, DATABASE2 is in doubt",
         "BranchGuard.preparing,             TWO_QUEUE_MANAGERS,  is in doubt",
         "CrashMarker.isNeeded,              BROKER_AND_DATABASE, DATABASE2 is in doubt",
         "DatabaseMarker.stop,               BROKER_AND_DATABASE, recovery waits without a reason",
-        "DecisionFiles.save,                BROKER_AND_DATABASE, recovery waits without a reason",
+        "DecisionFiles.write,               BROKER_AND_DATABASE, recovery waits without a reason",
         "BranchCompleter.overrulesRollback, TWO_QUEUE_MANAGERS,  'end as [COMMITTED, ABSENT]'",
         "RecoveryWait.failed,               BROKER_AND_DATABASE, the wait is not shown"})
     void findsAPlantedFault(String emptiedMethod, Resources resources, String finding) throws Exception {

@@ -106,7 +106,8 @@ final class ForgettingManager extends TransactionManager {
             return;
         }
         // ResyncThread.run admits transactions after any Throwable, such as that of a closed class loader
-        if (run.fault(true, "the adapter is unloaded under the resync thread, and a restart follows")) {
+        if (run.mayRestart()
+                && run.fault(true, "the adapter is unloaded under the resync thread, and a restart follows")) {
             run.completeSecond();
             run.restart();
         }

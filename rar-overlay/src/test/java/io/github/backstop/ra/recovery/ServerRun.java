@@ -25,10 +25,14 @@ final class ServerRun {
     private static final Duration PAUSE = Duration.ofSeconds(10);
     private static final Duration LONGEST = PAUSE.multipliedBy(20);
 
+    /** After its repair, the completers have until the end of the next pause to save what they hold. */
+    enum DiskHealth { WRITABLE, UNWRITABLE, JUST_REPAIRED }
+
     final Choices choices;
     final List<Resource> resources = new ArrayList<>();
     final List<Transaction> transactions = new ArrayList<>();
     final TransactionManager manager;
+    DiskHealth diskHealth = DiskHealth.WRITABLE;
 
     private final FaultSearch search;
     private final VirtualJvm jvm = new VirtualJvm(this);
@@ -75,7 +79,7 @@ final class ServerRun {
 
     private void comeToRest() {
         while (second().isLive() || !faulty().isEmpty() || manager.willRetry() || search.disk.hasDecisions()
-                || !pending().isEmpty()) {
+                || !pending().isEmpty() || diskHealth != DiskHealth.WRITABLE) {
             step("while idle");
             if (second().isLive()) {
                 advanceSecond();
@@ -146,6 +150,19 @@ final class ServerRun {
                 && fault(manager.recovering ? isOpen() : resource.isOpen(), event);
     }
 
+    /** Returns whether the decision that is being saved meets a full disk. */
+    boolean isDiskUnwritable() {
+        if (diskHealth == DiskHealth.WRITABLE && fault(isOpen(), "the disk is unwritable")) {
+            diskHealth = DiskHealth.UNWRITABLE;
+        }
+        return diskHealth == DiskHealth.UNWRITABLE;
+    }
+
+    /** Nothing can keep a decision that is only in memory, so the log tells the operator not to restart. */
+    boolean mayRestart() {
+        return diskHealth == DiskHealth.WRITABLE;
+    }
+
     private boolean isOpen() {
         return resources.stream().anyMatch(Resource::isOpen);
     }
@@ -165,7 +182,7 @@ final class ServerRun {
 
     /** A kill runs no code, so this process can note what it would leave, and go on. */
     void mayBeKilled(String when) {
-        if (hasFaultsLeft(isOpen()) && choices.isNew()) {
+        if (mayRestart() && hasFaultsLeft(isOpen()) && choices.isNew()) {
             search.add(new Start(world(Resource::wasInUse), faults + 1,
                     Stream.concat(history.stream(), Stream.of("kill " + when)).toList()));
         }
@@ -208,7 +225,7 @@ final class ServerRun {
 
     private void mayEnd(String when) {
         mayBeKilled(when);
-        if (fault(isOpen(), "orderly restart " + when)) {
+        if (mayRestart() && fault(isOpen(), "orderly restart " + when)) {
             restart();
         }
     }
@@ -253,10 +270,16 @@ final class ServerRun {
             throw violation("it does not come to rest");
         }
         jvm.runThreads();
+        if (diskHealth == DiskHealth.JUST_REPAIRED) {
+            diskHealth = DiskHealth.WRITABLE;
+        }
         requireDoubtShown();
         mayEnd("after a while");
         List<Resource> faulty = faulty();
-        if (!faulty.isEmpty()) {
+        if (diskHealth == DiskHealth.UNWRITABLE && (faulty.isEmpty() || choices.maybe())) {
+            note("the disk is repaired");
+            diskHealth = DiskHealth.JUST_REPAIRED;
+        } else if (!faulty.isEmpty()) {
             faulty.get(choices.among(faulty.size())).heal();
         }
     }

@@ -9,6 +9,7 @@ import java.io.FileDescriptor;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.channels.FileChannel;
+import java.nio.file.CopyOption;
 import java.nio.file.Files;
 import java.nio.file.OpenOption;
 import java.nio.file.Path;
@@ -150,6 +151,14 @@ public final class Substitutes {
     /** Only warnings are delayed. */
     public static Executor delayedExecutor(long delay, TimeUnit unit) {
         return task -> { };
+    }
+
+    /** The last step of saving a decision, so a failure here also leaves a draft to delete. */
+    public static Path move(Path draft, Path file, CopyOption... options) throws IOException {
+        if (VirtualJvm.current().run.isDiskUnwritable()) {
+            throw new IOException("No space left on device");
+        }
+        return Files.move(draft, file, options);
     }
 
     // A kill loses nothing that was written, so the search need not wait for the disk.

@@ -69,7 +69,7 @@ public final class BranchCompleter {
         if (resumed.add(login.files())) {
             for (Decision saved : login.files().load()) {
                 if (saved.account().equals(login.account()) && !completions.containsKey(saved.branch())) {
-                    add(saved, login.files(),
+                    add(saved, login.files(), true,
                             saved.outcome() == Outcome.COMMIT ? login.ofPreparedBranch() : Backend.UNKNOWN);
                 }
             }
@@ -86,15 +86,15 @@ public final class BranchCompleter {
             return known;
         }
         Decision decision = new Decision(branch, outcome, login.account());
-        login.files().save(decision);
-        return add(decision, login.files(), backend);
+        boolean saved = login.files().save(decision);
+        return add(decision, login.files(), saved, backend);
     }
 
-    private Completion add(Decision decision, DecisionFiles files, Backend backend) {
+    private Completion add(Decision decision, DecisionFiles files, boolean saved, Backend backend) {
         if (in(State.PENDING).isEmpty()) {
             nextWarning = System.nanoTime();
         }
-        Completion completion = new Completion(decision, files, backend);
+        Completion completion = new Completion(decision, files, saved, backend);
         completions.put(decision.branch(), completion);
         if (decision.outcome() == Outcome.COMMIT) {
             unacknowledged.add(decision.branch());
@@ -153,6 +153,7 @@ public final class BranchCompleter {
 
     private void retry() {
         for (List<Completion> left = unfinished(); !left.isEmpty(); left = unfinished()) {
+            left.forEach(Completion::saveUnlessSaved);
             attempt(current, left);
             try {
                 if (!left.stream().allMatch(completion -> completion.is(State.FINISHED))

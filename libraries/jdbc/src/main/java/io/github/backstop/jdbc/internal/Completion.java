@@ -2,6 +2,7 @@
 package io.github.backstop.jdbc.internal;
 
 import io.github.backstop.port.internal.database.PartialCommits;
+import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
@@ -34,10 +35,12 @@ final class Completion {
     private volatile XAException heuristic;
     /** The nanoTime from which every scan has worked and missed the branch, or null. */
     private Long unlistedSince;
+    private boolean saved;
 
-    Completion(Decision decision, DecisionFiles files, Backend backend) {
+    Completion(Decision decision, DecisionFiles files, boolean saved, Backend backend) {
         this.decision = decision;
         this.files = files;
+        this.saved = saved;
         this.backend = backend;
         since = DecisionFiles.savedAt(files.file(decision.branch(), decision.outcome()));
     }
@@ -69,6 +72,20 @@ final class Completion {
         if (!answered || is(State.PENDING)) {
             throw XaCalls.unavailable(database() + " has not confirmed the " + decision.outcome()
                     + " of transaction branch " + decision.branch() + "; Backstop keeps trying", cause);
+        }
+    }
+
+    /** The disk may have been full or read-only when the decision was taken over. */
+    void saveUnlessSaved() {
+        if (saved) {
+            return;
+        }
+        try {
+            files.write(decision);
+            saved = true;
+            settleMarker();
+        } catch (IOException stillUnwritable) {
+            // the first failure is in the log
         }
     }
 
@@ -161,10 +178,14 @@ final class Completion {
 
     private void finish(String result) {
         files.delete(decision);
-        DatabaseMarker.of(database(), System.getProperties()).ifPresent(marker -> marker.settled(decision.branch()));
+        settleMarker();
         LogMessage.COMPLETED.log(database(), decision.outcome(), decision.branch(), result);
         state = State.FINISHED;
         attempted.countDown();
+    }
+
+    private void settleMarker() {
+        DatabaseMarker.of(database(), System.getProperties()).ifPresent(marker -> marker.settled(decision.branch()));
     }
 
     private String database() {

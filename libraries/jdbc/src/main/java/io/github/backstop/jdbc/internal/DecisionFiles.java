@@ -61,7 +61,19 @@ public record DecisionFiles(Path directory) {
         return new DecisionFiles(state.resolve(subdirectory));
     }
 
-    public void save(Decision decision) {
+    /** Returns whether the decision is on disk, and logs a failure. */
+    public boolean save(Decision decision) {
+        try {
+            write(decision);
+            return true;
+        } catch (IOException e) {
+            LogMessage.NOT_SAVED.log(decision.account().database(), decision.outcome(), decision.branch(),
+                    directory, e);
+            return false;
+        }
+    }
+
+    void write(Decision decision) throws IOException {
         Account account = decision.account();
         Properties values = new Properties();
         values.setProperty("format", FORMAT);
@@ -73,16 +85,17 @@ public record DecisionFiles(Path directory) {
         }
         // a server interrupts a thread whose transaction has timed out, and a channel refuses such a thread
         boolean interrupted = Thread.interrupted();
+        Path draft = directory.resolve(UUID.randomUUID() + ".tmp");
         try {
             StringWriter text = new StringWriter();
             values.store(text, null);
-            Path draft = Files.createDirectories(directory).resolve(UUID.randomUUID() + ".tmp");
+            Files.createDirectories(directory);
             Files.writeString(draft, text.toString(), StandardOpenOption.CREATE_NEW, StandardOpenOption.SYNC);
             Files.move(draft, file(decision.branch(), decision.outcome()), StandardCopyOption.ATOMIC_MOVE);
             forceDirectory();
-        } catch (IOException e) {
-            LogMessage.NOT_SAVED.log(account.database(), decision.outcome(), decision.branch(), directory, e);
         } finally {
+            // a full disk lets the draft be created, but not written
+            draft.toFile().delete();
             if (interrupted) {
                 Thread.currentThread().interrupt();
             }

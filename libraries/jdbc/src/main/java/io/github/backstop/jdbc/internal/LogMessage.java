@@ -13,8 +13,8 @@ public enum LogMessage {
     COMPLETED("BSTP2811I", "%s: %s of transaction branch %s %s"),
     PENDING("BSTP2812W", "%s: %d transaction branches are unfinished, such as %s: %s; their rows stay locked until "
             + "the database accepts the outcome"),
-    NOT_SAVED("BSTP2813E", "%s: the decision to %s transaction branch %s could not be saved in %s: %s; set "
-            + "stateDirectory of the data source, and do not restart the server until BSTP2811I reports the branch"),
+    NOT_SAVED("BSTP2813E", "%s: the decision to %s transaction branch %s could not be saved in %s: %s; make that "
+            + "directory writable, and do not restart the server until BSTP2811I reports the branch"),
     BAD_FILE("BSTP2814E", "cannot read or delete the transaction decision %s: %s; if the database lists its "
             + "branch, finish that as the file's extension says; then delete the file"),
     COMMIT_STANDS("BSTP2815I", "%s: recovery asked to roll back transaction branch %s, which the server had earlier "
