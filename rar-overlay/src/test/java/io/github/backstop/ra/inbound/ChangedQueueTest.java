@@ -50,12 +50,12 @@ class ChangedQueueTest {
                 DEFINE QALIAS(Q1) TARGET(OLD)""")) {
             ListenerPortMXBean port = site.start("port", bean, consumer.with(spec -> spec.setMaximumRetries("-1")));
             site.send("bad before");
-            await().until(() -> site.depth("OLD") == 0);
+            site.awaitEmpty("OLD");
 
             site.queueManager().mqsc("ALTER QALIAS(Q1) TARGET(NEW) FORCE");
             site.send("bad after", "good");
 
-            await().until(() -> site.depth("NEW") == 0);
+            site.awaitEmpty("NEW");
             assertThat(bean.bodies()).containsExactly("bad before", "bad after", "bad after", "bad after", "good");
             assertThat(site.bodies("BOQ")).containsExactly("bad before", "bad after");
             await().until(() -> port.getState().equals("STARTED"));

@@ -66,7 +66,7 @@ class InterruptedDeliveryTest {
         await().until(() -> site.depth("Q1") == 0 && PendingBranches.at(wire.port()).isEmpty());
         site.send("two");
 
-        await().until(() -> site.depth("Q1") == 0);
+        site.awaitEmpty("Q1");
         assertThat(bean.bodies())
                 .isEqualTo(outcome.equals("COMMIT") ? List.of("one", "two") : List.of("one", "one", "two"));
     }

@@ -83,7 +83,7 @@ class LargeMessageTest {
 
         site.send(Collections.nCopies(5, "x".repeat(4 * SmallHeap.MEGABYTE)).toArray(String[]::new));
 
-        await().until(() -> site.depth("Q1") == 0);
+        site.awaitEmpty("Q1");
         await().pollInSameThread().pollInterval(Duration.ofMillis(300)).untilAsserted(() ->
                 assertThat(Integer.parseInt(server.ask("used"))).isLessThan(before + 10));
         site.send("after");

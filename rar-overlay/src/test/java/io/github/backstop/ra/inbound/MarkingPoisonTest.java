@@ -50,7 +50,7 @@ class MarkingPoisonTest extends MoverFixture {
         ListenerPortMXBean port = site.start("port", bean,
                 Consumers.SELECTING.with(spec -> spec.setMessageRetention("false")));
 
-        await().until(() -> site.depth("Q1") == 0);
+        site.awaitEmpty("Q1");
         assertThat(bean.bodies()).containsExactly("g1", "g2");
         assertThat(on("BOQ")).extracting(QueuedMessage::data).containsExactly(map.data());
         assertThat(port.getState()).isEqualTo("STARTED");

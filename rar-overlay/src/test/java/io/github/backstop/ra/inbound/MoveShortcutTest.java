@@ -46,8 +46,7 @@ class MoveShortcutTest {
 
     private void fail(String body) throws Exception {
         site.send(body);
-        // a commit reaches one queue after the other
-        await().until(() -> site.depth("Q1") == 0 && site.isSettled("BOQ", "OTHER"));
+        site.awaitEmpty("Q1");
     }
 
     private List<RecordedCall> movesByThePort() {

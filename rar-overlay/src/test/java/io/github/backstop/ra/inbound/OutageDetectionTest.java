@@ -109,7 +109,7 @@ class OutageDetectionTest {
         outage = null;
         await().untilAsserted(() -> assertThat(processed).containsExactlyInAnyOrder(good));
         Ports.awaitState(PORT, "STARTED");
-        await().until(() -> site.depth("Q1") == 0);
+        site.awaitEmpty("Q1");
         assertThat(site.depth("BOQ")).isZero();
     }
 

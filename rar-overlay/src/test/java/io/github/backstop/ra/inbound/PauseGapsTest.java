@@ -70,7 +70,7 @@ class PauseGapsTest {
 
     private void assertProcessedOnce(String... bodies) {
         await().untilAsserted(() -> assertThat(service.processed).containsExactlyInAnyOrder(bodies));
-        await().until(() -> site.depth("Q1") == 0);
+        site.awaitEmpty("Q1");
     }
 
     private MQQueueManager connect() throws MQException {
@@ -94,7 +94,7 @@ class PauseGapsTest {
         assertThat(port.getProblem()).contains("cannot be put back", "MQRC_PUT_INHIBITED");
 
         heal(port);
-        await().until(() -> site.depth("Q1") == 0);
+        site.awaitEmpty("Q1");
         site.queueManager().mqsc("ALTER QLOCAL(Q1) PUT(ENABLED)");
 
         assertProcessedOnce(good);

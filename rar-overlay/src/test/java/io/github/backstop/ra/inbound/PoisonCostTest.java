@@ -56,7 +56,7 @@ class PoisonCostTest {
     private List<List<Verb>> anotherRun() throws JMSException {
         int before = site.queueManager().recorder().calls().size();
         site.send(Collections.nCopies(MESSAGES, "bad").toArray(String[]::new));
-        await().until(() -> site.depth("Q1") == 0);
+        site.awaitEmpty("Q1");
         List<List<Verb>> messages = new ArrayList<>();
         List<Verb> calls = new ArrayList<>();
         for (RecordedCall call : site.queueManager().recorder().calls().stream().skip(before).toList()) {
@@ -91,7 +91,7 @@ class PoisonCostTest {
         int before = recorder.calls().size();
 
         site.send("bad");
-        await().until(() -> site.depth("Q1") == 0);
+        site.awaitEmpty("Q1");
         awaitClosedHandles();
 
         List<RecordedCall> calls = recorder.calls().stream().skip(before).toList();

@@ -169,7 +169,7 @@ class PoisonMessageTest {
         site.send("poison", "good");
         await().until(() -> site.queue("BOQ").isSettledAt(1) && port.getCommitted() == 1);
         assertThat(bean.bodies()).as("K10").isEqualTo(List.of("poison", "poison", "poison", "good"));
-        await().until(() -> site.depth("Q1") == 0);
+        site.awaitEmpty("Q1");
         assertThat(site.bodies("BOQ")).containsExactly("poison");
         assertThat(port.getState()).isEqualTo("STARTED");
         assertThat(verbs(Verb.XA_START)).isZero();

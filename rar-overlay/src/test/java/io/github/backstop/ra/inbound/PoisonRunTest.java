@@ -52,7 +52,7 @@ class PoisonRunTest {
     }
 
     private void assertEachIsMovedOnce() {
-        await().until(() -> site.depth("Q1") == 0);
+        site.awaitEmpty("Q1");
         assertThat(site.queueManager().queue("BOQ").browse()).hasSize(MESSAGES);
         assertThat(site.queueManager().recorder().calls(Verb.MQPUT, "BOQ")).hasSize(MESSAGES);
         assertThat(bean.bodies()).filteredOn(body -> body.startsWith("bad")).hasSize(3 * MESSAGES);
@@ -122,7 +122,7 @@ class PoisonRunTest {
 
         start(Consumers.NON_ASF, "IBM", 1);
 
-        await().until(() -> site.depth("Q1") == 0);
+        site.awaitEmpty("Q1");
         assertThat(site.depth("BOQ")).isEqualTo(MESSAGES);
         assertThat(site.queueManager().recorder().calls(Verb.MQPUT, "BOQ")).hasSizeLessThan(3 * MESSAGES);
     }
@@ -136,7 +136,7 @@ class PoisonRunTest {
 
         start(Consumers.NON_ASF, "IBM", 1);
 
-        await().until(() -> site.depth("Q1") == 0);
+        site.awaitEmpty("Q1");
         assertThat(site.queueManager().recorder().calls(Verb.MQPUT, "BOQ")).hasSize(MESSAGES);
         assertThat(bean.bodies()).isEmpty();
     }
@@ -148,7 +148,7 @@ class PoisonRunTest {
 
         site.send("bad", "good");
 
-        await().until(() -> site.depth("Q1") == 0);
+        site.awaitEmpty("Q1");
         assertThat(bean.bodies()).containsExactly("bad", "bad", "bad", "bad", "bad", "good");
     }
 

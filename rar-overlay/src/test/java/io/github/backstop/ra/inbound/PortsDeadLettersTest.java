@@ -42,7 +42,7 @@ class PortsDeadLettersTest {
             mended.set(true);
             assertThat(letters.redrive("", letter.getMessageId(), 0, 0, false, "alice"))
                     .isEqualTo("1 of 1 messages were sent back");
-            await().until(() -> site.depth("Q1") == 0);
+            site.awaitEmpty("Q1");
             assertThat(site.depth("DLQ")).isZero();
         }
         assertThat(server.isRegistered(name)).isFalse();

@@ -68,7 +68,7 @@ class RequeueTest {
         ListenerPortMXBean port = start(bean);
         site.send("poison");
 
-        await().until(() -> site.depth("Q1") == 0);
+        site.awaitEmpty("Q1");
         await().untilAsserted(() -> assertThat(site.queueManager().queue("BOQ").browse()).as("cases 21, 23, 24")
                 .singleElement().matches(message -> message.available()));
         assertThat(bean.bodies()).containsExactly("poison", "poison", "poison");

@@ -83,7 +83,7 @@ class SharedIdDelayTest extends MoverFixture {
         assertThat(deliveredSoFar()).containsOnlyOnce("bad urgent");
 
         now.set(1700);
-        await().until(() -> site.depth("Q1") == 0);
+        site.awaitEmpty("Q1");
         assertThat(deliveredSoFar()).containsExactly("bad first", "bad urgent", "bad urgent", "bad first");
     }
 }

@@ -317,6 +317,15 @@ final class Site implements AutoCloseable {
         return Stream.of(queues).allMatch(name -> queue(name).isSettledAt(depth(name)));
     }
 
+    /**
+     * Waits until the queue is empty, and what was moved or sent in its place is committed. A commit reaches one queue
+     * after the other, so an empty queue alone does not show that.
+     */
+    void awaitEmpty(String queue) {
+        await(queue + " is empty, and all queues are settled").until(() -> depth(queue) == 0
+                && queueManager.queues().stream().allMatch(each -> each.isSettledAt(each.depth())));
+    }
+
     /** Of the messages on the queue, in their order. */
     List<Integer> backoutCounts(String queue) {
         return queueManager.queue(queue).browse().stream().map(QueuedMessage::descriptor)

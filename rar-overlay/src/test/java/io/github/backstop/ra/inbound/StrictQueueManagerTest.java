@@ -76,7 +76,7 @@ class StrictQueueManagerTest {
                 spec.setRedeliveryDelay("300");
             });
 
-            await().until(() -> site.depth("Q1") == 0);
+            site.awaitEmpty("Q1");
             assertThat(bean.bodies()).hasSize(6);
             assertThat(site.depth("BOQ")).isZero();
         }

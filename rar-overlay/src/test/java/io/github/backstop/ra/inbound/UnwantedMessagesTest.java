@@ -60,7 +60,7 @@ class UnwantedMessagesTest {
         assertThat(site.depth("Q1")).as("blue is busy with one, and selects the other").isEqualTo(2);
         mayGoOn.complete(null);
 
-        await().until(() -> site.depth("Q1") == 0);
+        site.awaitEmpty("Q1");
         assertThat(red.bodies()).containsExactly("red", "red");
         assertThat(blue.bodies()).containsExactly("blue", "blue");
         assertThat(site.depth("DLQ")).isEqualTo(2);
@@ -106,7 +106,7 @@ class UnwantedMessagesTest {
 
         await().until(() -> port.getMoved() == 1);
         mayGoOn.complete(null);
-        await().until(() -> site.depth("Q1") == 0);
+        site.awaitEmpty("Q1");
         assertThat(blue.bodies()).containsExactly("blue", "blue");
         assertThat(site.depth("DLQ")).isEqualTo(1);
     }
