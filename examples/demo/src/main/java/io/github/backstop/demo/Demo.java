@@ -55,6 +55,7 @@ public final class Demo {
 
     /** Reads {@link Settings} from system properties; exits with 1 when a story went otherwise than expected. */
     public static void main(String[] arguments) throws Exception {
+        ParentProcess.haltWhenItEnds();
         Settings settings = Settings.fromSystemProperties();
         PrintStream console = System.out;
         ServerLog.redirectTo(settings.serverLog());
