@@ -39,6 +39,11 @@
       <outputDirectory>deploy</outputDirectory>
     </file>
     <file>
+      <source>${project.basedir}/../../examples/billing-ear/target/billing-ear.zip</source>
+      <outputDirectory>deploy</outputDirectory>
+      <destName>billing.ear</destName>
+    </file>
+    <file>
       <source>${project.basedir}/../../examples/orders/target/order-service.jar</source>
       <outputDirectory>deploy</outputDirectory>
     </file>

@@ -41,6 +41,12 @@ final class Command {
         return this;
     }
 
+    /** Lets the test type into the process. */
+    Command withInput() {
+        builder.redirectInput(ProcessBuilder.Redirect.PIPE);
+        return this;
+    }
+
     Path output() {
         return directory.resolve(name + ".log");
     }

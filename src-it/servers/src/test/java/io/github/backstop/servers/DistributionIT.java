@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import io.github.backstop.port.event.JournalSpool;
 import io.github.backstop.testing.FreePorts;
 import java.io.IOException;
+import java.io.Writer;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -40,7 +41,7 @@ class DistributionIT {
                 "BACKSTOP_PASSWORD_FILE", site.write(PASSWORD, "password").toString(),
                 // a runtime without the compiler
                 "BACKSTOP_OPTS", "--limit-modules java.se,jdk.unsupported,jdk.charsets,jdk.crypto.ec"));
-        queueManager = shell("qmgr", page("bin/backstop qmgr")).start().awaitOutput("listening on");
+        queueManager = shell("qmgr", page("bin/backstop qmgr")).withInput().start().awaitOutput("listening on");
     }
 
     @AfterEach
@@ -50,15 +51,30 @@ class DistributionIT {
 
     @Test
     void payara() throws IOException {
-        Payara payara = new Payara();
         setup("payara.asadmin");
+        onPayaraServer(page("asadmin ").replace("setup/install.asadmin", "setup/payara.asadmin"));
+    }
+
+    /** The admin console's route, with asadmin in place of the forms. */
+    @Test
+    void payaraWithTheExamplesEar() throws IOException {
+        setup("install.asadmin");
+        assertThat(page("3. Under **Applications > Deploy**")).contains("`deploy/billing.ear`");
+        onPayaraServer(page("asadmin ") + """
+
+                asadmin create-admin-object --raname backstop --restype io.github.backstop.ra.BackstopListenerPort \
+                --property listenerPort=LP.ORDERS:queueName=ORDERS:maximumRetries=3 lp/orders
+                asadmin deploy deploy/billing.ear""");
+    }
+
+    private void onPayaraServer(String commands) throws IOException {
+        Payara payara = new Payara();
         try (ServerProcess server = payara.launch(Site.prepare("quick-start", "", mqPort, List.of()))) {
             site.write("AS_ADMIN_USERPASSWORD=" + PASSWORD, "asadmin-password");
             environment.put("ASADMIN", Site.server("payara").resolve("bin/asadmin").toString());
             shell("asadmin", "asadmin() { bash \"$ASADMIN\" --host 127.0.0.1 --port " + payara.adminPort()
-                    + " --passwordfile asadmin-password \"$@\"; }\n"
-                    + page("asadmin ").replace("setup/install.asadmin", "setup/payara.asadmin")).run();
-            stopAndRestartThePort(payara.httpPort());
+                    + " --passwordfile asadmin-password \"$@\"; }\n" + commands).run();
+            tryBothOutcomes(payara.httpPort());
             assertThat(server.output()).as("recovery is on").doesNotContain("BSTP0443W");
         }
     }
@@ -70,7 +86,7 @@ class DistributionIT {
         assertThat(Distribution.read(site, "setup/micro/java.args").lines()).contains(PayaraMicro.ONE_THREAD);
         try (ServerProcess server = startMicro("", httpPort)) {
             PayaraMicro.awaitStart(server);
-            stopAndRestartThePort(httpPort);
+            tryBothOutcomes(httpPort);
             assertThat(Http.get(httpPort, "/health")).as("the server's own check").contains("backstop-listener-ports");
             assertThat(server.output()).contains("BSTP2900I Backstop " + System.getProperty("servers.version")
                     + " (commit ").doesNotContain("BSTP0443W", "BSTP2100W", "BSTP1804W");
@@ -136,7 +152,7 @@ class DistributionIT {
         wildFly.addUser(home, "operator", PASSWORD, "backstop-operator");
         try (ServerProcess server = wildFly.launch(home)) {
             wildFly.configure(site.with(edition), setup(edition, "wildfly.cli"));
-            stopAndRestartThePort(wildFly.httpPort());
+            tryBothOutcomes(wildFly.httpPort());
         }
     }
 
@@ -151,14 +167,23 @@ class DistributionIT {
         home.write("BACKSTOP_HOME=" + site.directory() + "\nOPERATOR_PASSWORD=" + PASSWORD + "\n",
                 Liberty.SERVER + "server.env");
         try (ServerProcess server = new Liberty().launch(home)) {
-            stopAndRestartThePort(httpPort);
+            tryBothOutcomes(httpPort);
         }
     }
 
-    private void stopAndRestartThePort(int httpPort) throws IOException {
+    private void tryBothOutcomes(int httpPort) throws IOException {
         environment.put("BACKSTOP_URL", "http://127.0.0.1:" + httpPort + "/backstop");
-        String poison = run(page("bin/backstop put")).lines().filter(line -> line.startsWith("ID:")).findFirst()
-                .orElseThrow();
+        List<String> puts = page("bin/backstop put").lines().toList();
+        assertThat(puts).hasSize(2);
+        String first = stopAndRestartThePort(httpPort, puts.get(0));
+        letTheThresholdMoveTheMessage(puts.get(1), first);
+        assertThat(run("bin/backstop stop LP.ORDERS LP.ORDERS --user operator"))
+                .as("several names go in a form").contains("1 of 1");
+    }
+
+    /** Returns the id of the poison message. */
+    private String stopAndRestartThePort(int httpPort, String put) throws IOException {
+        String poison = firstId(run(put));
         await().ignoreExceptions().untilAsserted(() -> assertThat(run(page("bin/backstop ports")))
                 .contains("LP.ORDERS", "STOPPED", "POISON", poison));
         await().untilAsserted(() -> assertThat(Http.get(httpPort, "/backstop/health/ready"))
@@ -169,8 +194,26 @@ class DistributionIT {
 
         await().untilAsserted(() -> assertThat(run("bin/backstop show LP.ORDERS --json --user operator"))
                 .contains("\"state\":\"STARTED\"", "\"committed\":1", "\"rolledBack\":3"));
-        assertThat(run("bin/backstop stop LP.ORDERS LP.ORDERS --user operator"))
-                .as("several names go in a form").contains("1 of 1");
+        return poison;
+    }
+
+    private void letTheThresholdMoveTheMessage(String put, String movedByHand) throws IOException {
+        Writer terminal = queueManager.process().outputWriter();
+        terminal.write(page("ALTER QLOCAL") + "\n");
+        terminal.flush();
+        queueManager.awaitOutput("AMQ8008I");
+        run(page("bin/backstop apply"));
+
+        String poison = firstId(run(put));
+
+        await().untilAsserted(() -> assertThat(run(page("bin/backstop failed-messages")))
+                .contains(movedByHand, poison));
+        await().untilAsserted(() -> assertThat(run("bin/backstop show LP.ORDERS --json --user operator"))
+                .contains("\"state\":\"STARTED\"", "\"committed\":2", "\"rolledBack\":5"));
+    }
+
+    private static String firstId(String output) {
+        return output.lines().filter(line -> line.startsWith("ID:")).findFirst().orElseThrow();
     }
 
     @Test

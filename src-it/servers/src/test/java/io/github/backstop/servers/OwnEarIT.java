@@ -27,10 +27,8 @@ class OwnEarIT {
     private final Site site = Site.prepare("own-ear", "", queues.port(), List.of());
 
     @BeforeAll
-    static void buildTheExample(@TempDir Path temporary) {
+    static void unpack(@TempDir Path temporary) {
         home = Distribution.unpack(temporary, 0).directory();
-        new Command(home.resolve("examples/billing"), "build", "mvn", "-B", "package", "-pl", "ear", "-am",
-                "-Dmaven.repo.local=" + System.getProperty("localRepository")).run();
     }
 
     @AfterEach
@@ -46,7 +44,7 @@ class OwnEarIT {
             payara.configure(unpacked, site.write(Distribution.read(unpacked, "setup/install.asadmin") + """
                     create-admin-object --raname backstop --restype io.github.backstop.ra.BackstopListenerPort \
                     --property 'queueName=ORDERS:maximumRetries=3:otherProperties=retryCounting\\=RETRIES' lp/orders
-                    deploy examples/billing/ear/target/billing.ear
+                    deploy deploy/billing.ear
                     deploy bindings.ear
                     """, "commands"));
             check(server);
@@ -73,7 +71,7 @@ class OwnEarIT {
                     ./admin-objects=orders/config-properties=otherProperties:add(value="retryCounting=RETRIES")
                     cd /
                     deploy deploy/backstop.rar
-                    deploy examples/billing/ear/target/billing.ear
+                    deploy deploy/billing.ear
                     deploy bindings.ear
                     """.formatted(queues.port()), "commands"));
             check(server);
@@ -100,7 +98,7 @@ class OwnEarIT {
                         otherProperties="retryCounting=RETRIES"/>
                   </adminObject>
                   %3$s
-                  <application type="ear" location="%1$s/examples/billing/ear/target/billing.ear"/>
+                  <application type="ear" location="%1$s/deploy/billing.ear"/>
                   <application type="ear" location="%1$s/bindings.ear"/>
                 </server>""".formatted(home, queues.port(), activation.formatted("billing/billing-ejb/BillingBean")
                         + BindingsEar.each(bean -> activation.formatted("bindings/beans/" + bean.name()))),

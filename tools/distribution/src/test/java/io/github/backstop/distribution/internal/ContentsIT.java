@@ -76,6 +76,16 @@ class ContentsIT {
     }
 
     @Test
+    void bothZipsHaveTheExamplesEarWithOnlyBackstopsOwnJars() throws IOException {
+        for (Unpacked distribution : List.of(full, bare)) {
+            assertThat(distribution.parts())
+                    .filteredOn(part -> part.places().stream().anyMatch(at -> at.startsWith("deploy/billing.ear!/")))
+                    .allMatch(Part::isOwn).extracting(Part::artifact)
+                    .contains("backstop-example-billing", "backstop-ejb-module");
+        }
+    }
+
+    @Test
     void eachJarInLibIsInTheSbomWithItsChecksum() throws IOException, ParseException {
         List<String> listed = new JsonParser().parse(sbom(full)).getComponents().stream()
                 .filter(component -> component.getHashes() != null)
@@ -178,7 +188,7 @@ class ContentsIT {
 
         assertThat(bom).contains("<version>" + Unpacked.VERSION + "</version>");
         assertThat(full.parts()).filteredOn(Part::isOwn).extracting(Part::artifact)
-                .filteredOn(name -> !name.matches("backstop-(sample-bean|example-orders|javax-.*)")).isNotEmpty()
+                .filteredOn(name -> !name.matches("backstop-(sample-bean|example-.*|javax-.*)")).isNotEmpty()
                 .allMatch(name -> bom.contains("<artifactId>" + name + "</artifactId>"));
     }
 

@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Runs "Replace the files" of docs/reference/upgrading.md in a directory where every file differs from the new one. */
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "the production set-up needs a POSIX shell")
 class ReplaceFilesIT {
-    private static final String EDITABLE = "examples/.*|deploy/(.*sample|order-service)\\.jar"
+    private static final String EDITABLE = "examples/.*|deploy/(.*sample|order-service|billing)\\.[je]ar"
             + "|setup/.*(/settings\\.sh|/Containerfile|\\.(asadmin|cli|xml|args|mqsc|properties|json|ya?ml))";
     private static final List<String> OWN = List.of("deploy/postgresql.jar", "deploy/javax/shop.ear", "bin/start",
             "setup/production/mine.sh", "orders.p12");
