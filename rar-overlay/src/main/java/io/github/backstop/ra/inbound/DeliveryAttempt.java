@@ -20,6 +20,10 @@ import java.util.Optional;
 /**
  * One unit of work on one session: begin the transaction, get the message, call the bean, end the transaction.
  *
+ * <p>{@link DeliveryLoop} creates one for each delivery, and calls two methods. During {@link #run}, the endpoint
+ * reports a rollback to the port, which may stop at Maximum retries. Then {@link #movePoison} calls
+ * {@link PoisonGuard#requeue}, where the move at BOTHRESH or at the port's own limit begins.
+ *
  * <p>The client may move a message during the get and return none. That unit of work must be committed too.
  */
 final class DeliveryAttempt {

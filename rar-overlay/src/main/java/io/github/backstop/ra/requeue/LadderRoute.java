@@ -26,7 +26,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Sends one message down the disposition ladder: backout queue, dead-letter queue, exception report. */
+/**
+ * Sends one message down the disposition ladder: backout queue, dead-letter queue, exception report.
+ *
+ * <p>{@link MoveShortcut} or {@link PortRequeue} creates one when a move is due and the cursor is on the message.
+ * {@link #move} hands over to {@link Mover}, which gets the message and calls {@link #send} back. That method decides
+ * where the message goes, and tries the next place whenever a put is refused. The mover then commits, or backs out if
+ * the message must stay.
+ */
 final class LadderRoute implements Mover.Route {
     /** What IBM's client writes as Dst of a dead letter where there is no backout queue. */
     private static final String NO_DESTINATION = "x";

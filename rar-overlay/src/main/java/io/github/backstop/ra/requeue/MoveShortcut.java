@@ -21,8 +21,13 @@ import java.util.function.Consumer;
 
 /**
  * Makes the move that IBM's client would make at its next get, on a shared connection. The client connects twice
- * and opens its queues for each move. The move remains the client's in every other respect: it is not counted, only
- * a refused put is logged, and whatever is unusual or goes wrong here is left to the client. Thread safe.
+ * and opens its queues for each move.
+ *
+ * <p>{@link PortRequeue#moveBeforeClient} calls this after a rollback that has not stopped the port. It decides whether
+ * the message has reached the queue's BOTHRESH, and finds it on the queue again. A {@link LadderRoute} then moves it.
+ *
+ * <p>The move remains the client's in every other respect: it is not counted, only a refused put is logged, and
+ * whatever is unusual or goes wrong here is left to the client. Thread safe.
  */
 final class MoveShortcut {
     /** A longer message is not worth reading twice. */

@@ -17,6 +17,9 @@ import java.util.function.BooleanSupplier;
  * Gets the message under a cursor and puts it elsewhere, with its context, in one local unit of work. Ports, operator
  * actions, the dead-letter handler and the queue tools all move messages through this class. Not thread safe.
  *
+ * <p>This is the last step of a move, and decides neither whether nor where a message goes. The caller puts the cursor
+ * on the message, and may pass a {@link Route} that chooses the targets. A port's route is {@code LadderRoute}.
+ *
  * <p>A refusal is a result. An {@code MQException} means that the source queue or the connection failed: the message is
  * then where it was, or, if only the reply to the commit was lost, where it should go.
  */

@@ -16,6 +16,10 @@ import java.util.Optional;
  * adapters, the interceptor and {@code explain}. Two shortcuts apply a limit without it: the stop before a delivery in
  * {@code Judgement}, and the adapter's {@code MoveShortcut}. This class counts every failure against its message, as
  * WebSphere does. {@link #of} chooses among the others.
+ *
+ * <p>A port asks it two questions. The port's strategy calls {@link #afterFailure} after a rollback, and the port stops
+ * if {@link RetryPolicy} says so. The adapter's {@code PortRequeue} calls {@link #beforeDelivery}, and moves the
+ * message if that is the verdict.
  */
 public sealed class PoisonPolicy permits OutagePolicy, TimedPolicy {
 
