@@ -28,7 +28,7 @@ class ReleasedApiTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"acf054e", "1ec70a2e", "c18caf97", "d5d2f5ad", "2b354823", "29b144cf", "4258050b",
-        "13926610", "d2fd736f", "0d389039", "6f2b6c70"})
+        "13926610", "d2fd736f", "0d389039", "6f2b6c70", "246ec61c"})
     void aReleasedProgramGetsTheAnswersThatItGotFromItsOwnConsole(String release) throws Exception {
         List<String> differences = new ArrayList<>();
         try (Scenario scenario = new Scenario(); CurrentConsole console = new CurrentConsole(directory);
@@ -45,14 +45,14 @@ class ReleasedApiTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"acf054e", "1ec70a2e", "c18caf97", "d5d2f5ad", "2b354823", "29b144cf", "4258050b",
-        "13926610", "d2fd736f", "0d389039"})
+        "13926610", "d2fd736f", "0d389039", "6f2b6c70"})
     @Tag("console")
     void aScriptOfAnEarlierReleaseStillWorks(String release) throws Exception {
         aScriptGetsFromTheCurrentCommandWhatItGotFromTheReleasedOne(release);
     }
 
     @ParameterizedTest
-    @ValueSource(strings = "6f2b6c70")
+    @ValueSource(strings = "246ec61c")
     void aScriptGetsFromTheCurrentCommandWhatItGotFromTheReleasedOne(String release) throws Exception {
         List<String> differences = new ArrayList<>();
         try (Scenario scenario = new Scenario(); CurrentConsole console = new CurrentConsole(directory);

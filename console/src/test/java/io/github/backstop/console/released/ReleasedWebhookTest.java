@@ -31,7 +31,7 @@ class ReleasedWebhookTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"d5d2f5ad", "2b354823", "29b144cf", "4258050b", "13926610", "d2fd736f", "0d389039",
-        "6f2b6c70"})
+        "6f2b6c70", "246ec61c"})
     void eachTroubleBeginsAndEndsAsInTheRelease(String release) throws Exception {
         assertThat(Files.readAllLines(FILES.resolve(release + "/webhook.jsonl"))).isNotEmpty().allSatisfy(line -> {
             JsonObject recorded = Json.createReader(new StringReader(line)).readObject();

@@ -94,7 +94,7 @@ class AlertTablesTest {
     /** Every delivery on "shop-b" had failed, and it was between two pauses. */
     @Test
     void anotherServerWaitsForTheCommitOfTheOneThatPaused() throws Exception {
-        try (TestServer later = open("0.12.0/postgres.sql", "shop-b", "later");
+        try (TestServer later = open("246ec61c/postgres.sql", "shop-b", "later");
                 WebhookReceiver chat = new WebhookReceiver(); Watch watch = later.watch(chat.settings(0))) {
             POSTGRES.sql("update backstop_server set seen_at = now() + interval '1 hour' where name = 'shop-a'; "
                     + "update backstop_port set flows = true");
@@ -115,7 +115,7 @@ class AlertTablesTest {
     @Test
     void anotherServerReadsThePauseOfOneAndTheRemedyOfItsWait() throws Exception {
         try (TestServer later = TestServer.start("later", POSTGRES, directory)) {
-            POSTGRES.sql(Files.readString(FILES.resolve("0.12.0/ports.sql"))
+            POSTGRES.sql(Files.readString(FILES.resolve("246ec61c/ports.sql"))
                     + "update backstop_server set seen_at = now() + interval '1 hour' where name = 'one'");
 
             List<FleetPort> ports = await().until(() -> later.fleet.view().ports(), found -> found.size() == 2);

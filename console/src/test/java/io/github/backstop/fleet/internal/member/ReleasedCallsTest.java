@@ -41,10 +41,11 @@ class ReleasedCallsTest {
             reply -> reply, reply -> answering(QueueAccessMXBean.class, reply).getSubscription(),
             reply -> PortStatus.read(answering(ListenerPortMXBean.class, reply).getStatus()),
             reply -> StatusDetails.read(answering(ListenerPortMXBean.class, reply).getStatus()),
+            reply -> StatusDetails.read(answering(ListenerPortMXBean.class, reply).getStatus()),
             reply -> StatusDetails.read(answering(ListenerPortMXBean.class, reply).getStatus()));
 
     @ParameterizedTest
-    @CsvSource({"4258050b, 3", "13926610, 4", "d2fd736f, 5", "0d389039, 6", "6f2b6c70, 7"})
+    @CsvSource({"4258050b, 3", "13926610, 4", "d2fd736f, 5", "0d389039, 6", "6f2b6c70, 7", "246ec61c, 8"})
     void answersItsCallsAndReadsItsReplies(String release, int count) throws Exception {
         MBeanServer jmx = server();
         Path file = FILES.resolve(release).resolve("calls.ser");
@@ -73,6 +74,7 @@ class ReleasedCallsTest {
         registerPort(jmx, "LP.CLAIMS", details.fields());
         registerPort(jmx, "LP.QUOTES",
                 StatusDetails.read(Map.of("traits", "EXPIRING", "exception", "shop.NoStock")).fields());
+        registerPort(jmx, "LP.REFUNDS", StatusDetails.read(Map.of("remedy", "Start the database.")).fields());
         return jmx;
     }
 
