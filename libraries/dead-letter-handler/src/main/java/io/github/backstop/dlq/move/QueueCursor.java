@@ -7,6 +7,8 @@ import com.ibm.mq.MQMessage;
 import com.ibm.mq.MQQueue;
 import com.ibm.mq.MQQueueManager;
 import com.ibm.mq.constants.CMQC;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -207,7 +209,19 @@ public final class QueueCursor implements AutoCloseable {
                 throw e;
             }
         }
+        cut(message, length);
         return Optional.of(message);
+    }
+
+    /** IBM's client keeps a handle's largest buffer, and reports an earlier message's bytes in it as data. */
+    private static void cut(MQMessage message, int length) {
+        try {
+            if (message.getMessageLength() > length) {
+                message.resizeBuffer(length);
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     MQQueue handle() {
