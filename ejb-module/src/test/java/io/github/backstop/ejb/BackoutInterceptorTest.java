@@ -68,6 +68,21 @@ class BackoutInterceptorTest {
                 .containsEntry("backstop_bean", Guarded.class.getName()));
     }
 
+    /** IBM's client refuses to send a property that has one, and the message would never be moved. */
+    @Test
+    void halfACharacterInTheExceptionIsReplacedInTheDetails() throws Exception {
+        IllegalStateException cut = new IllegalStateException("cannot parse 😀😀".substring(0, 16));
+        for (int count = 1; count <= 2; count++) {
+            BeanCall call = new BeanCall(new Guarded(), message(count, Map.of()), cut);
+            assertThatThrownBy(() -> interceptor.guard(call)).isSameAs(cut);
+            context.end(Status.STATUS_ROLLEDBACK);
+        }
+
+        assertThat(deliver(new Guarded(), message(3, Map.of()), true)).isFalse();
+        assertThat(context.provider.sent).singleElement()
+                .satisfies(sent -> assertThat(sent).containsEntry("backstop_message", "cannot parse 😀\ufffd"));
+    }
+
     @Test
     void aMoveThatIsTriedAgainAndAgainSendsARefusedLoginTwice() {
         context.provider.refusedLogins = 0;

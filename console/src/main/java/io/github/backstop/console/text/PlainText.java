@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.console.text;
 
+import io.github.backstop.formats.internal.TextCut;
 import io.github.backstop.port.text.SafeText;
 import jakarta.json.JsonArray;
 import jakarta.json.JsonObject;
@@ -73,8 +74,7 @@ public final class PlainText {
 
     private static String cell(String column, JsonValue value) {
         String one = value == null ? "" : SafeText.line(plain(value).replaceAll("\\s+", " "));
-        boolean cut = one.length() > WIDEST && !NEVER_CUT.contains(column);
-        return one.isEmpty() ? "-" : cut ? one.substring(0, WIDEST - 3) + "..." : one;
+        return one.isEmpty() ? "-" : NEVER_CUT.contains(column) ? one : TextCut.within(one, WIDEST);
     }
 
     private static boolean isPlain(JsonValue value) {

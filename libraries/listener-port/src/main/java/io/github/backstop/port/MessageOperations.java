@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.port;
 
+import io.github.backstop.formats.internal.TextCut;
 import io.github.backstop.port.event.HistoryEntry;
 import io.github.backstop.port.event.PortHistory;
 import io.github.backstop.port.event.PortLog;
@@ -77,7 +78,7 @@ public final class MessageOperations {
     private static MessageContent masked(MessageContent read, int length, Privacy privacy) {
         if (read.text()) {
             String text = privacy.text(read.body());
-            return read.withBody(text.substring(0, Math.min(length, text.length())),
+            return read.withBody(TextCut.start(text, length),
                     read.whole() && text.length() <= length);
         }
         HexFormat hex = HexFormat.ofDelimiter(" ");

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.qmgr.command;
 
+import io.github.backstop.formats.internal.TextCut;
 import io.github.backstop.formats.text.ControlCharacters;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,7 +19,7 @@ final class ScriptErrors {
 
     /** Keeps a script's control characters and overlong words out of logs and terminals. */
     static String printable(String text) {
-        return ControlCharacters.mask(text.length() > MAX_LENGTH ? text.substring(0, MAX_LENGTH) + "..." : text);
+        return ControlCharacters.mask(TextCut.after(text, MAX_LENGTH));
     }
 
     void add(MqscException error) {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.delegate;
 
+import io.github.backstop.formats.internal.TextCut;
 import io.github.backstop.port.internal.privacy.Privacy;
 import io.github.backstop.port.message.MessageContent;
 import io.github.backstop.port.message.QueuedMessage;
@@ -56,7 +57,7 @@ record JmsFacts(DeliveryLedger ledger) {
         }
         boolean shown = message instanceof TextMessage || message instanceof MapMessage;
         return new MessageContent(summary(message), headers(message),
-                body.substring(0, Math.min(body.length(), longestBody)), text, shown && body.length() <= longestBody);
+                TextCut.start(body, longestBody), text, shown && body.length() <= longestBody);
     }
 
     private static Map<String, String> headers(Message message) throws JMSException {

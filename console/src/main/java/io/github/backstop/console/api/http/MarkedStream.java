@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.console.api.http;
 
+import io.github.backstop.formats.internal.TextCut;
 import io.github.backstop.port.text.SafeText;
 import jakarta.ws.rs.core.StreamingOutput;
 import java.io.IOException;
@@ -32,7 +33,7 @@ public final class MarkedStream implements StreamingOutput {
                 throw failure;
             }
             String reason = SafeText.line(failure.getMessage());
-            out.write(("\n" + INCOMPLETE + reason.substring(0, Math.min(reason.length(), MAX_REASON)) + "\n")
+            out.write(("\n" + INCOMPLETE + TextCut.start(reason, MAX_REASON) + "\n")
                     .getBytes(StandardCharsets.UTF_8));
             out.flush();
             ApiLog.failed("an export", failure);

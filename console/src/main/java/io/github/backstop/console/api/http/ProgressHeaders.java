@@ -13,6 +13,7 @@ import io.github.backstop.console.failures.MessagePage;
 import io.github.backstop.console.failures.SearchProgress;
 import io.github.backstop.console.pages.html.ConsoleVersion;
 import io.github.backstop.console.pages.html.Format;
+import io.github.backstop.formats.internal.TextCut;
 import io.github.backstop.port.text.SafeText;
 import jakarta.ws.rs.core.MultivaluedMap;
 import java.net.URLEncoder;
@@ -103,7 +104,6 @@ public final class ProgressHeaders {
     @SuppressWarnings("AnnotateFormatMethod") // Error Prone's annotations are not a dependency
     public static String notice(String format, Object... values) {
         String text = SafeText.line(String.format(Locale.ROOT, format, values)).strip();
-        return URLEncoder.encode(text.length() > MAX_NOTICE ? text.substring(0, MAX_NOTICE) + "..." : text,
-                StandardCharsets.UTF_8);
+        return URLEncoder.encode(TextCut.after(text, MAX_NOTICE), StandardCharsets.UTF_8);
     }
 }

@@ -2,6 +2,7 @@
 package io.github.backstop.console.api.model;
 
 import io.github.backstop.fleet.internal.queues.MessageContent;
+import io.github.backstop.formats.internal.TextCut;
 import java.nio.charset.Charset;
 import java.util.HexFormat;
 import java.util.List;
@@ -22,7 +23,7 @@ public record BrowsedMessage(
         boolean text = content.text() && !content.charset().isEmpty();
         return new BrowsedMessage(content.id(), content.headers(), content.format(), content.ccsid(),
                 content.bodyLength(), text, content.isComplete(),
-                text ? new String(content.bytes(), Charset.forName(content.charset()))
+                text ? TextCut.decode(content.bytes(), Charset.forName(content.charset()), content.isComplete())
                         : HexFormat.of().formatHex(content.bytes()));
     }
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.console.pages.body;
 
+import io.github.backstop.formats.internal.TextCut;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -22,9 +23,9 @@ public record BodyView(String mode, List<String> modes, String charset, List<Tok
             "IBM284", "IBM285", "IBM297", "IBM500", "IBM1047", "IBM01140", "x-IBM930", "Shift_JIS", "GB18030");
 
     /** An empty mode picks the most readable one. */
-    public static BodyView of(byte[] bytes, String charsetName, String mode) {
+    public static BodyView of(byte[] bytes, boolean whole, String charsetName, String mode) {
         Charset charset = charset(charsetName);
-        String text = new String(bytes, charset);
+        String text = TextCut.decode(bytes, charset, whole);
         boolean hex = mode.equals("hex") || (mode.isEmpty() && isBinary(text));
         BodyView decoded = of(text, mode);
         return new BodyView(hex ? "hex" : decoded.mode, Stream.concat(decoded.modes.stream(), Stream.of("hex"))
@@ -51,10 +52,8 @@ public record BodyView(String mode, List<String> modes, String charset, List<Tok
         return document.startsWith("{") || document.startsWith("[") ? JsonLayout.of(document) : List.of();
     }
 
-    /** The last character does not count: the preview may have cut it. */
     private static boolean isBinary(String text) {
-        return text.chars().limit(Math.max(1, text.length() - 1))
-                .anyMatch(c -> c == 0xfffd || (Character.isISOControl(c) && !Character.isWhitespace(c)));
+        return text.chars().anyMatch(c -> c == 0xfffd || (Character.isISOControl(c) && !Character.isWhitespace(c)));
     }
 
     private static Charset charset(String name) {

@@ -49,8 +49,8 @@ public class MessageServlet extends ViewServlet {
         MessageDetail detail = contents.read(visit.get("id"),
                 whole ? MessageContents.MAX_BODY_BYTES : BodyView.PREVIEW_BYTES, visit.requester());
         String charset = Format.or(visit.get("charset"), detail.content().charset());
-        return new Page(visit, detail, BodyView.of(detail.content().bytes(), charset, mode), attempts(visit, detail),
-                jobs.isEditEnabled() && Originals.areAllowed());
+        BodyView body = BodyView.of(detail.content().bytes(), detail.content().isComplete(), charset, mode);
+        return new Page(visit, detail, body, attempts(visit, detail), jobs.isEditEnabled() && Originals.areAllowed());
     }
 
     private Optional<List<JournalEntry>> attempts(Visit visit, MessageDetail detail) {

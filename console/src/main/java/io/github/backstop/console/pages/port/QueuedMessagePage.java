@@ -67,6 +67,7 @@ public record QueuedMessagePage(Visit visit, String place, List<MessageContent.H
         String body = (String) message.get("body");
         String mode = visit.choice("view", "", "formatted", "text", "hex");
         return (Boolean) message.get("text") ? BodyView.of(body, mode)
-                : BodyView.of(HexFormat.ofDelimiter(" ").parseHex(body), visit.get("charset"), mode);
+                : BodyView.of(HexFormat.ofDelimiter(" ").parseHex(body), (Boolean) message.get("whole"),
+                        visit.get("charset"), mode);
     }
 }

@@ -8,6 +8,7 @@ import io.github.backstop.fleet.internal.queues.MessageContent;
 import java.nio.ByteBuffer;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
@@ -70,9 +71,9 @@ class BodyViewTest {
     @Test
     void binaryIsHexBesideTextInTheChosenCodePage() {
         byte[] ebcdic = "ORD\0".getBytes(Charset.forName("IBM500"));
-        assertThat(text(BodyView.of(ebcdic, "", ""))).matches("000000  d6 d9 c4 00 +\\.{4}");
-        assertThat(text(BodyView.of(ebcdic, "IBM500", "hex"))).matches("000000  d6 d9 c4 00 +ORD\\.");
-        assertThatThrownBy(() -> BodyView.of(ebcdic, "a b", "")).hasMessage("Unknown code page a b.");
+        assertThat(text(BodyView.of(ebcdic, true, "", ""))).matches("000000  d6 d9 c4 00 +\\.{4}");
+        assertThat(text(BodyView.of(ebcdic, true, "IBM500", "hex"))).matches("000000  d6 d9 c4 00 +ORD\\.");
+        assertThatThrownBy(() -> BodyView.of(ebcdic, true, "a b", "")).hasMessage("Unknown code page a b.");
     }
 
     @Test
@@ -89,13 +90,20 @@ class BodyViewTest {
         assertThat(List.of("a\r\nb\n", "a\rb", "a\0", "ÿ")).allMatch(body -> editable(body, 0).isEmpty());
     }
 
+    @Test
+    void aPreviewLeavesOutTheCharacterThatItCut() {
+        byte[] start = Arrays.copyOf("订单".getBytes(StandardCharsets.UTF_8), 5);
+
+        assertThat(text(BodyView.of(start, false, "UTF-8", ""))).isEqualTo("订");
+    }
+
     private static Optional<EditableText> editable(String bytes, int unread) {
         return EditableText.of(new MessageContent("", List.of(), "MQSTR", true, 1208, "UTF-8", bytes.length() + unread,
                 ByteBuffer.wrap(bytes.getBytes(StandardCharsets.ISO_8859_1))));
     }
 
     private static String formatted(String body) {
-        return text(BodyView.of(body.getBytes(StandardCharsets.UTF_8), "UTF-8", ""));
+        return text(BodyView.of(body.getBytes(StandardCharsets.UTF_8), true, "UTF-8", ""));
     }
 
     private static String text(BodyView view) {

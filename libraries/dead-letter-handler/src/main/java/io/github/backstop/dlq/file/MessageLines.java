@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.dlq.file;
 
+import io.github.backstop.formats.internal.TextCut;
 import io.github.backstop.formats.text.TextFormat;
 import io.github.backstop.formats.text.TextReader;
 import io.github.backstop.port.text.SafeText;
@@ -58,6 +59,6 @@ final class MessageLines {
     }
 
     private static String excerpt(String line) {
-        return SafeText.line(line.substring(0, Math.min(line.length(), LONGEST_EXCERPT)));
+        return SafeText.line(TextCut.start(line, LONGEST_EXCERPT));
     }
 }

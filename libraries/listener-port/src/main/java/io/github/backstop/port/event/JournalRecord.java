@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.port.event;
 
+import io.github.backstop.formats.internal.TextCut;
 import io.github.backstop.port.internal.cause.RootCauses;
 import io.github.backstop.port.internal.origin.FailureSource;
 import io.github.backstop.port.policy.ExceptionChain;
@@ -60,6 +61,6 @@ record JournalRecord(List<String> fields, int rows, boolean bulk) {
     }
 
     private static String cut(String text) {
-        return text.length() <= MAX_TEXT ? text : text.substring(0, MAX_TEXT - 3) + "...";
+        return TextCut.within(text, MAX_TEXT);
     }
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.port.event;
 
+import io.github.backstop.formats.internal.TextCut;
 import io.github.backstop.port.internal.environment.ServerProperties;
 import io.github.backstop.port.internal.origin.FailureSource;
 import io.github.backstop.port.policy.FailedDelivery;
@@ -57,7 +58,7 @@ public final class JournalRecorder {
             String traceParent, Thread thread) {
         // Open Liberty's log has only the id, in this form
         offer(port, () -> JournalRecord.failure(port, source, beanClass, failure, traceParent,
-                String.format("%.200s (id %08x)", thread.getName(), thread.getId())));
+                String.format("%s (id %08x)", TextCut.start(thread.getName(), 200), thread.getId())));
     }
 
     /** Records a move, an event or, if the entry names an operator, an action. */

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.port.policy;
 
+import io.github.backstop.formats.internal.TextCut;
 import io.github.backstop.port.internal.reflection.MqReason;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -110,13 +111,14 @@ public record ExceptionChain(List<Link> links, int mqReason) {
 
     /** Returns the classes and messages, without frames. */
     public String summary() {
-        return links.stream().map(link -> cut(link.headline(), MAX_SUMMARY / links.size()))
+        return links.stream().map(link -> TextCut.within(link.headline(), MAX_SUMMARY / links.size()))
                 .collect(Collectors.joining("; caused by "));
     }
 
     /** Returns the chain in the form of a stack trace. Each link has its share of the length. */
     public String trace() {
-        return links.stream().map(link -> cut(cut(link.headline(), MAX_TRACE / links.size() / 2)
+        return links.stream().map(link -> TextCut.within(
+                TextCut.within(link.headline(), MAX_TRACE / links.size() / 2)
                 + (link.codes().isEmpty() ? "" : "\n\t[" + link.codes() + "]")
                 + link.frames().stream().map(frame -> "\n\tat " + frame).collect(Collectors.joining()),
                 MAX_TRACE / links.size())).collect(Collectors.joining("\nCaused by: "));
@@ -128,13 +130,10 @@ public record ExceptionChain(List<Link> links, int mqReason) {
         for (int i = links.size() - 2; i >= 0; i--) {
             // The JDK's HTTP client says by this class alone that it could not connect.
             if (!links.get(i).message().isEmpty() || links.get(i).exceptionClass().startsWith("java.net.")) {
-                text.append("; wrapped in ").append(cut(links.get(i).headline(), MAX_SUMMARY / links.size()));
+                text.append("; wrapped in ")
+                        .append(TextCut.within(links.get(i).headline(), MAX_SUMMARY / links.size()));
             }
         }
         return text.toString();
-    }
-
-    private static String cut(String text, int length) {
-        return text.length() <= length ? text : text.substring(0, length - 3) + "...";
     }
 }

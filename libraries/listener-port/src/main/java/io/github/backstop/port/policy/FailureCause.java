@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.port.policy;
 
+import io.github.backstop.formats.internal.TextCut;
 import io.github.backstop.port.internal.privacy.Privacy;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -19,6 +21,8 @@ import java.util.stream.Collectors;
 public record FailureCause(String exceptionClass, String message, String stackTop, ExceptionChain chain,
         String ownFrame) {
     static final int LONGEST_TEXT = 1024;
+    /** A bean's own cut can leave one. IBM's client refuses to send it, so the message could not be moved. */
+    private static final Pattern HALF_A_CHARACTER = Pattern.compile("\\p{Cs}");
     private static final int MOST_FRAMES = 5;
     private static final String FRAME = " at ";
     private static final String NO_EXCEPTION = "no exception left the bean";
@@ -128,13 +132,13 @@ public record FailureCause(String exceptionClass, String message, String stackTo
     /** Masks before it cuts, or the cut could leave part of a value that no rule recognises. */
     static String shown(String message) {
         return message == null ? "" : shorten(Privacy.ofThisServer()
-                .text(message.substring(0, Math.min(message.length(), LONGEST_TEXT + Privacy.LOOKAHEAD))));
+                .text(TextCut.start(message, LONGEST_TEXT + Privacy.LOOKAHEAD)));
     }
 
     private static String shorten(String text) {
         if (text == null) {
             return "";
         }
-        return text.length() <= LONGEST_TEXT ? text : text.substring(0, LONGEST_TEXT - 3) + "...";
+        return HALF_A_CHARACTER.matcher(TextCut.within(text, LONGEST_TEXT)).replaceAll("\ufffd");
     }
 }

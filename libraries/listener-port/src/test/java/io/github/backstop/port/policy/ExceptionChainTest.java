@@ -3,10 +3,13 @@ package io.github.backstop.port.policy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ExceptionChainTest {
 
@@ -88,5 +91,18 @@ class ExceptionChainTest {
         Throwable liberty = at(new IllegalStateException("See nested exception", booking), "com.acme.OrderBean");
 
         assertThat(ExceptionChain.of(liberty)).isEqualTo(ExceptionChain.of(booking));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "x"})
+    void noCutSplitsACharacter(String shift) {
+        String emoji = shift + "😀".repeat(4000);
+        Throwable thrown = at(new IllegalStateException(emoji, at(new IllegalStateException(emoji + "!"),
+                "com.acme.Stock")), "com.acme.OrderBean");
+        FailureCause cause = FailureCause.of(thrown);
+
+        assertThat(List.of(cause.message(), cause.text(), cause.chain().summary(), cause.chain().trace()))
+                .allSatisfy(text -> assertThat(text).contains("😀...").doesNotContain("\ufffd")
+                        .matches(StandardCharsets.UTF_8.newEncoder()::canEncode));
     }
 }

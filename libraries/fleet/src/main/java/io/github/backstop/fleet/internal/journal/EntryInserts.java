@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.fleet.internal.journal;
 
+import io.github.backstop.formats.internal.TextCut;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -42,7 +43,7 @@ final class EntryInserts {
         Map<MessageKey, Integer> looping = new HashMap<>();
         for (PendingEntry entry : batch.entries()) {
             for (String messageId : entry.messageIds()) {
-                MessageKey key = new MessageKey(cut(messageId, MAX_KEY_LENGTH), key(entry, "fingerprint"));
+                MessageKey key = new MessageKey(TextCut.within(messageId, MAX_KEY_LENGTH), key(entry, "fingerprint"));
                 rows.add(row(entry, key));
                 if (entry.deliveryCount() > ATTEMPTS_KEPT && !messageId.isEmpty()) {
                     looping.put(key, entry.deliveryCount());
@@ -62,7 +63,7 @@ final class EntryInserts {
     /** Writes entries that never wait in the backlog, because they belong to the caller's transaction. */
     void insert(Connection connection, List<PendingEntry> entries) throws SQLException {
         Sql.batch(connection, INSERT, entries.stream().flatMap(entry -> entry.messageIds().stream()
-                .map(id -> row(entry, new MessageKey(cut(id, MAX_KEY_LENGTH), "")))).toList());
+                .map(id -> row(entry, new MessageKey(TextCut.within(id, MAX_KEY_LENGTH), "")))).toList());
     }
 
     private Object[] row(PendingEntry entry, MessageKey message) {
@@ -73,14 +74,10 @@ final class EntryInserts {
     }
 
     private static String key(PendingEntry entry, String name) {
-        return cut(entry.get(name), MAX_KEY_LENGTH);
+        return TextCut.within(entry.get(name), MAX_KEY_LENGTH);
     }
 
     private static String text(PendingEntry entry, String name) {
-        return cut(entry.get(name), MAX_TEXT_LENGTH);
-    }
-
-    private static String cut(String text, int length) {
-        return text.length() <= length ? text : text.substring(0, length - 3) + "...";
+        return TextCut.within(entry.get(name), MAX_TEXT_LENGTH);
     }
 }

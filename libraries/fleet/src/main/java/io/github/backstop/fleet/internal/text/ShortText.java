@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.fleet.internal.text;
 
+import io.github.backstop.formats.internal.TextCut;
+
 /** Texts that somebody else wrote, of any length: the page asks for all of them every two seconds. */
 public final class ShortText {
 
@@ -15,7 +17,7 @@ public final class ShortText {
         if (text.length() <= LONGEST) {
             return text;
         }
-        int end = Character.isHighSurrogate(text.charAt(LONGEST - 1)) ? LONGEST - 1 : LONGEST;
-        return text.substring(0, end) + " ... [cut here: " + (text.length() - end) + " more characters]";
+        String start = TextCut.start(text, LONGEST);
+        return start + " ... [cut here: " + (text.length() - start.length()) + " more characters]";
     }
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.fleet.internal.watch;
 
+import io.github.backstop.formats.internal.TextCut;
 import io.github.backstop.port.text.SafeText;
 import java.io.IOException;
 import java.io.InputStream;
@@ -129,7 +130,7 @@ final class Webhook {
             result = part.length() < SHORTEST_SECRET ? result : result.replace(part, "***");
         }
         result = result.replaceAll("\\s+", " ").strip();
-        return SafeText.line(result.length() > MOST_QUOTED ? result.substring(0, MOST_QUOTED) + "..." : result);
+        return SafeText.line(TextCut.after(result, MOST_QUOTED));
     }
 
     private static Optional<Duration> retryAfter(String header, Instant now) {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.port.internal.cause;
 
+import io.github.backstop.formats.internal.TextCut;
 import io.github.backstop.port.policy.ExceptionChain;
 import io.github.backstop.port.policy.FailureCause;
 import java.nio.charset.StandardCharsets;
@@ -42,10 +43,7 @@ public record Cause(String exceptionClass, String frame, int reasonCode, String 
 
     /** Shortens a text that a sender may have written. */
     public static String cut(String text) {
-        if (text.length() <= MAX_TEXT) {
-            return text;
-        }
-        return text.substring(0, Character.isLowSurrogate(text.charAt(MAX_TEXT)) ? MAX_TEXT - 1 : MAX_TEXT) + "...";
+        return TextCut.after(text, MAX_TEXT);
     }
 
     public Cause with(Variant other) {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.port.internal.cause;
 
+import io.github.backstop.formats.internal.TextCut;
 import io.github.backstop.port.policy.ApplicationFrames;
 import io.github.backstop.port.policy.ExceptionChain;
 import java.util.Arrays;
@@ -121,10 +122,6 @@ public final class CauseLine {
 
     private static String fit(String link, int room) {
         String line = (link.length() > room ? firstSentence(link) : link).replaceAll("\\s+", " ").strip();
-        int end = Math.max(room - "...".length(), SHORTEST_MESSAGE);
-        if (line.length() <= end + "...".length()) {
-            return line;
-        }
-        return line.substring(0, Character.isLowSurrogate(line.charAt(end)) ? end - 1 : end) + "...";
+        return TextCut.within(line, Math.max(room, SHORTEST_MESSAGE + "...".length()));
     }
 }
