@@ -138,7 +138,9 @@ public final class Privacy {
         BitSet hidden = new BitSet();
         try {
             masks.forEach(mask -> mask.find(text, hidden));
-            FormEncoded.find(masks, text, hidden);
+            for (Escaping escaping : Escaping.values()) {
+                escaping.find(masks, text, hidden);
+            }
         } catch (StackOverflowError tooLongForThePattern) {
             Mask.EVERYTHING.find(text, hidden);
         }

@@ -18,6 +18,9 @@ final class PrivacyFile {
     private static final TextFormat FORMAT =
             new TextFormat("a privacy file", TextFormat.MIB, TextFormat.MIB, "#", false);
     private static final Pattern BEFORE_PATTERN = Pattern.compile("(?U)^[\\s\\p{Cf}]*\\S+[\\s\\p{Cf}]+\\S+\\s+");
+    /** Also the two commas of Chinese and Japanese. */
+    private static final Pattern COMMA = Pattern.compile("[,\uff0c\u3001]");
+    private static final Pattern SEPARATOR = Pattern.compile("[\\s" + COMMA.pattern() + "]+");
     /** A terminal's colour codes, semicolons, curly quotes and control characters. */
     private static final Pattern NOT_IN_A_NAME = Pattern.compile("\\e\\[[\\d;]*m|[;\\p{Pi}\\p{Pf}\\p{Cc}]");
 
@@ -66,9 +69,9 @@ final class PrivacyFile {
         switch (words.length < 3 ? rule : rule + " ...") {
             case "mask card-numbers" -> masks.add(new CardNumbers());
             case "mask email-addresses" -> masks.add(Mask.emailAddresses());
-            case "mask field ..." -> List.of(words[2].split("[\\s,]+")).forEach(this::addField);
+            case "mask field ..." -> addFields(words[2]);
             case "mask pattern ..." -> addPattern(PatternRule.of(BEFORE_PATTERN.matcher(written).replaceFirst("")));
-            case "hide port ..." -> List.of(words[2].split("[\\s,]+")).forEach(this::addPort);
+            case "hide port ..." -> addPorts(words[2]);
             case "limit viewers" -> hidesExceptionTexts = true;
             case "allow originals" -> allowsOriginals = true;
             default -> throw new IllegalArgumentException("expected mask card-numbers, mask email-addresses, mask "
@@ -76,8 +79,26 @@ final class PrivacyFile {
         }
     }
 
+    private void addFields(String names) {
+        List.of(SEPARATOR.split(names)).forEach(this::addField);
+        for (String name : namesWithSpaces(names)) {
+            fields.add(name);
+            masks.add(new FieldValues(name));
+        }
+    }
+
+    private void addPorts(String names) {
+        List.of(SEPARATOR.split(names)).forEach(this::addPort);
+        hiddenPorts.addAll(namesWithSpaces(names));
+    }
+
+    /** A space may separate two names or be part of one, so the words between two commas also count as a whole. */
+    private static List<String> namesWithSpaces(String names) {
+        return COMMA.splitAsStream(names).map(String::strip).filter(name -> name.contains(" ")).toList();
+    }
+
     private void addField(String name) {
-        if (!name.matches("[\\p{L}\\d_.:$@-]+")) {
+        if (!name.matches("[\\p{L}\\p{M}\\d_.:$@-]+")) {
             throw new IllegalArgumentException("'" + name + "' is not the name of a field");
         }
         fields.add(name);
@@ -95,7 +116,8 @@ final class PrivacyFile {
     }
 
     private void addPort(String name) {
-        if (name.isEmpty() || !name.matches("[^*#\"']*\\*?")) {
+        // An apostrophe between two letters is no quote.
+        if (name.isEmpty() || !name.replaceAll("(?<=\\p{L})'(?=\\p{L})", "").matches("[^*#\"']*\\*?")) {
             throw new IllegalArgumentException("'" + name + "' is not the name of a port; a star may only end a name");
         }
         hiddenPorts.add(name);

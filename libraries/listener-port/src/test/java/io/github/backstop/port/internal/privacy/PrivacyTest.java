@@ -55,12 +55,46 @@ class PrivacyTest {
             <c pin='12' größe="9"/>            | <c pin='**' größe="*"/>
             Card[pin=12, n=3]                  | Card[pin=**, n=3]
             AT6119043002                       | AT61********
+            校验失败，pin：张三                | 校验失败，pin：**
+            pin＝12                            | pin＝**
+            <elt name="Pin" dt='i4'>12</elt>1  | <elt name="Pin" dt='i4'>**</elt>1
+            <elt name="größe">a&amp;b</elt>    | <elt name="größe">*******</elt>
+            <elt name="pin"/><elt>1</elt>      | <elt name="pin"/><elt>1</elt>
+            <elt name="spin">12</elt>          | <elt name="spin">12</elt>
+            <elt name="pin">12                 | <elt name="pin">**
+            &#x1f600;&lt;pin&gt;1&lt;/pin&gt;  | &#x1f600;&lt;pin&gt;*&lt;/pin&gt;
+            {&quot;pin&quot;:12}               | {&quot;pin&quot;:**}
             """)
     void masksWhatARuleNamesAndNothingElse(String text, String shown) throws IOException {
         Privacy privacy = rules(RULES);
 
         assertThat(privacy.text(text)).isEqualTo(shown);
         assertThat(privacy.text(shown)).isEqualTo(shown);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            Soll & Haben              | Soll & Haben
+            LP.A , Soll & Haben, LP.B | Soll & Haben
+            Soll & H*                 | Soll & Haben
+            LP.A LP.B                 | LP.B
+            订单，工资                | 工资
+            Ordres d'achat            | Ordres d'achat
+            """)
+    void hidesAPortWhateverItsNameContains(String names, String port) throws IOException {
+        Privacy privacy = rules("hide port " + names);
+
+        assertThat(privacy.problem()).isEmpty();
+        assertThat(privacy.hides(port)).isTrue();
+        assertThat(privacy.hides("Soll und Haben")).isFalse();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"date of birth", "नाम"})
+    void masksAnEntryWhateverItsNameContains(String name) throws IOException {
+        String entry = "<elt name=\"" + name + "\">";
+
+        assertThat(rules("mask field pin, " + name).text(entry + "1984</elt>")).isEqualTo(entry + "****</elt>");
     }
 
     @Test

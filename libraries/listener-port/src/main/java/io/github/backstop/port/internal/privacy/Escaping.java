@@ -1,0 +1,51 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.port.internal.privacy;
+
+import io.github.backstop.formats.internal.XmlReferences;
+import java.net.URLDecoder;
+import java.nio.charset.StandardCharsets;
+import java.util.BitSet;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Applies masks to what a text says once its escapes are decoded. */
+enum Escaping {
+    /** {@code %40} and {@code +} in a form body or a URL. */
+    FORM(Pattern.compile("(?i)\\+|%[0-7][0-9a-f]|%[cd][0-9a-f]%[89ab][0-9a-f]|%e[0-9a-f](?:%[89ab][0-9a-f]){2}")),
+    /** {@code &quot;} in the value of a map message or of an XML element. */
+    XML(XmlReferences.PATTERN);
+
+    private final Pattern pattern;
+
+    Escaping(Pattern pattern) {
+        this.pattern = pattern;
+    }
+
+    void find(List<Mask> masks, String text, BitSet hidden) {
+        Matcher escape = pattern.matcher(text);
+        if (!escape.find()) {
+            return;
+        }
+        String decoded = escape.replaceAll(one -> Matcher.quoteReplacement(decode(one.group())));
+        BitSet found = new BitSet();
+        masks.forEach(mask -> mask.find(decoded, found));
+        // Walks both texts in step, an escape or a plain character at a time.
+        for (int at = 0, index = 0; index < found.length();) {
+            boolean escaped = escape.region(at, text.length()).lookingAt();
+            int end = escaped ? escape.end() : at + 1;
+            if (found.get(index)) {
+                hidden.set(at, end);
+            }
+            index += escaped ? decode(escape.group()).length() : 1;
+            at = end;
+        }
+    }
+
+    private String decode(String escape) {
+        return switch (this) {
+            case FORM -> URLDecoder.decode(escape, StandardCharsets.UTF_8);
+            case XML -> XmlReferences.character(escape);
+        };
+    }
+}
