@@ -22,7 +22,7 @@ final class HexLines {
     }
 
     static List<String> of(byte[] bytes, DataRepresentation representation) {
-        CharsetDecoder decoder = decoder(representation);
+        CharsetDecoder decoder = decoder(representation, bytes);
         List<String> lines = new ArrayList<>();
         ByteBuffer in = ByteBuffer.wrap(bytes);
         CharBuffer out = CharBuffer.allocate(2 * WIDTH);
@@ -38,10 +38,10 @@ final class HexLines {
         return lines;
     }
 
-    private static CharsetDecoder decoder(DataRepresentation representation) {
+    private static CharsetDecoder decoder(DataRepresentation representation, byte[] bytes) {
         try {
-            return representation.charset().newDecoder().onMalformedInput(CodingErrorAction.REPLACE)
-                    .onUnmappableCharacter(CodingErrorAction.REPLACE);
+            return representation.charsetOf(ByteBuffer.wrap(bytes)).newDecoder()
+                    .onMalformedInput(CodingErrorAction.REPLACE).onUnmappableCharacter(CodingErrorAction.REPLACE);
         } catch (FormatException unknown) {
             return StandardCharsets.US_ASCII.newDecoder().onMalformedInput(CodingErrorAction.REPLACE)
                     .onUnmappableCharacter(CodingErrorAction.REPLACE);

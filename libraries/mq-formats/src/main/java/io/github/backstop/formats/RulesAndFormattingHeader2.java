@@ -49,7 +49,7 @@ public record RulesAndFormattingHeader2(int encoding, int codedCharSetId, String
         int flags = in.int32();
         int nameValueCcsid = in.int32();
         StructureInput rest = in.region(length - (in.position() - start));
-        Charset charset = new DataRepresentation(encoding, nameValueCcsid).charset();
+        Charset charset = folderCharset(nameValueCcsid);
         List<String> folders = new ArrayList<>();
         while (rest.remaining() > 0) {
             folders.add(new String(rest.bytes(rest.int32()), charset));
@@ -66,7 +66,7 @@ public record RulesAndFormattingHeader2(int encoding, int codedCharSetId, String
         out.text(format, 8);
         out.int32(flags);
         out.int32(nameValueCcsid);
-        Charset charset = new DataRepresentation(encoding, nameValueCcsid).charset();
+        Charset charset = folderCharset(nameValueCcsid);
         for (String folder : folders) {
             byte[] bytes = folder.getBytes(charset);
             while (bytes.length % 4 != 0) {
@@ -76,6 +76,11 @@ public record RulesAndFormattingHeader2(int encoding, int codedCharSetId, String
             out.int32(bytes.length).bytes(bytes);
         }
         out.patchInt32(start + 8, out.position() - start);
+    }
+
+    /** IBM's client reads folders in UTF-16 as big-endian, whatever the encodings say. */
+    private static Charset folderCharset(int ccsid) {
+        return new DataRepresentation(DataRepresentation.BIG_ENDIAN, ccsid).charset();
     }
 
     /** The folder of this name, parsed; the first one when there are several. */

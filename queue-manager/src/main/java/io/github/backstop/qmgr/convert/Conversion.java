@@ -11,7 +11,6 @@ import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
 import java.nio.charset.CodingErrorAction;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Deque;
@@ -143,9 +142,7 @@ public final class Conversion {
     /** Null when Java has none. UTF-16 is read and written as the encoding says. */
     private static Charset charset(DataRepresentation representation) {
         try {
-            Charset charset = representation.charset();
-            boolean reversed = (representation.encoding() & 0x0f) == 2;
-            return charset.equals(StandardCharsets.UTF_16BE) && reversed ? StandardCharsets.UTF_16LE : charset;
+            return representation.charset();
         } catch (FormatException unknown) {
             return null;
         }

@@ -19,7 +19,6 @@ import io.github.backstop.ra.requeue.Lifetimes;
 import io.github.backstop.ra.requeue.MessageOrigin;
 import io.github.backstop.ra.requeue.MessageTraits;
 import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.time.DateTimeException;
@@ -86,11 +85,7 @@ record BrowsedMessage(MessageName name, Letter letter, HeaderWalk walk, Map<Stri
 
     Optional<Charset> charset() {
         try {
-            Charset charset = walk.representation().charset();
-            // MQ takes the byte order of UTF-16 from the encoding
-            return Optional.of(charset.equals(StandardCharsets.UTF_16BE)
-                    && walk.representation().byteOrder().equals(ByteOrder.LITTLE_ENDIAN)
-                    ? StandardCharsets.UTF_16LE : charset);
+            return Optional.of(walk.representation().charsetOf(body()));
         } catch (FormatException unknown) {
             return Optional.empty();
         }

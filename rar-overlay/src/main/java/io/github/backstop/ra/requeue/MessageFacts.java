@@ -13,9 +13,11 @@ import io.github.backstop.formats.HeaderWalk;
 import io.github.backstop.formats.NameValueFolder;
 import io.github.backstop.formats.ReasonCode;
 import io.github.backstop.formats.RulesAndFormattingHeader2;
+import io.github.backstop.formats.internal.TextCut;
 import io.github.backstop.port.internal.privacy.Privacy;
 import io.github.backstop.port.message.MessageContent;
 import io.github.backstop.port.message.QueuedMessage;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.HexFormat;
@@ -54,8 +56,8 @@ record MessageFacts(PoisonedMessage message, int total) {
                 + walk.representation().codedCharSetId());
         boolean text = walk.format().equals(Format.STRING.text());
         return new MessageContent(summary(name, ""), headers,
-                text ? text(beginning, walk) : SPACED.formatHex(beginning), text, beginning.length >= length,
-                fields());
+                text ? text(beginning, walk, beginning.length >= length) : SPACED.formatHex(beginning), text,
+                beginning.length >= length, fields());
     }
 
     private Map<String, String> fields() {
@@ -66,9 +68,9 @@ record MessageFacts(PoisonedMessage message, int total) {
         return fields;
     }
 
-    private static String text(byte[] bytes, HeaderWalk walk) {
+    private static String text(byte[] bytes, HeaderWalk walk, boolean whole) {
         try {
-            return new String(bytes, walk.representation().charset());
+            return TextCut.decode(bytes, walk.representation().charsetOf(ByteBuffer.wrap(bytes)), whole);
         } catch (FormatException unknownCodePage) {
             return SPACED.formatHex(Privacy.ofThisServer().body(bytes, StandardCharsets.UTF_8));
         }

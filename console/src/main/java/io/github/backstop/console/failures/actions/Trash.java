@@ -65,9 +65,9 @@ final class Trash {
 
     /** Returns the items of a final delete. It spares what was restored, deleted again, and is to be kept longer. */
     List<JobItem> toPurge(String job, List<String> laterJobs) {
-        Set<MessageKey> spared = laterJobs.stream().flatMap(later -> trashed(later).stream()).map(JobItem::key)
+        Set<MessageKey> spared = laterJobs.stream().flatMap(later -> trashed(later).stream()).map(Trash::key)
                 .collect(Collectors.toSet());
-        return find(trashed(job).stream().filter(item -> !spared.contains(item.key())).toList(), item -> "");
+        return find(trashed(job).stream().filter(item -> !spared.contains(key(item))).toList(), item -> "");
     }
 
     private List<JobItem> trashed(String job) {
@@ -81,17 +81,21 @@ final class Trash {
             for (List<JobItem> together : deleted.stream().collect(Collectors.groupingBy(
                     item -> List.of(item.actor(), FailureQueue.queueManagerIdOf(item.queueKey())))).values()) {
                 Map<MessageKey, Deque<JobItem>> wanted = together.stream()
-                        .collect(Collectors.groupingBy(JobItem::key, Collectors.toCollection(ArrayDeque::new)));
+                        .collect(Collectors.groupingBy(Trash::key, Collectors.toCollection(ArrayDeque::new)));
                 String trash = together.get(0).target();
                 PortRoute route = ports.route(together.get(0).actor(), together.get(0).queueKey());
                 scan(sessions.of(route), trash).forEach(message -> Optional
-                        .ofNullable(wanted.get(new MessageKey(message.messageId(), message.fingerprint())))
+                        .ofNullable(wanted.get(new MessageKey(message.messageId(), message.fingerprint()).undecoded()))
                         .map(Deque::poll).ifPresent(item -> found.add(new JobItem(found.size(), message.name(),
                                 item.messageId(), item.fingerprint(), item.port(), item.actor(),
                                 FailureQueue.key(trash, route.member()), trash, trash, target.apply(item), "", 0))));
             }
         }
         return found;
+    }
+
+    private static MessageKey key(JobItem item) {
+        return item.key().undecoded();
     }
 
     private static Stream<ScannedMessage> scan(QueueSession session, String queue) {

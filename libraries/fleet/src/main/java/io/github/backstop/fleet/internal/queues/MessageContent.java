@@ -32,9 +32,14 @@ public record MessageContent(String id, List<Header> headers, String format, boo
 
     /** Encodes edited text in this message's code page, and refuses characters that the code page lacks. */
     public byte[] encode(String edited) {
-        if (charset.isEmpty() || !Charset.forName(charset).newEncoder().canEncode(edited)) {
+        if (charset.isEmpty() || !isKept(edited, Charset.forName(charset))) {
             throw new IllegalArgumentException("The text cannot be written in the message's CCSID " + ccsid + ".");
         }
         return edited.getBytes(Charset.forName(charset));
+    }
+
+    /** An encoder also accepts characters that it writes as similar ones, such as a yen sign as a backslash. */
+    private static boolean isKept(String text, Charset charset) {
+        return new String(text.getBytes(charset), charset).equals(text);
     }
 }
