@@ -6,6 +6,10 @@
   <display-name>Backstop console</display-name>
 
   <filter>
+    <filter-name>request-encoding</filter-name>
+    <filter-class>io.github.backstop.console.web.RequestEncodingFilter</filter-class>
+  </filter>
+  <filter>
     <filter-name>security-headers</filter-name>
     <filter-class>io.github.backstop.console.security.SecurityHeaders</filter-class>
   </filter>
@@ -22,6 +26,10 @@
     <filter-class>io.github.backstop.console.access.FailClosedFilter</filter-class>
   </filter>
   <!-- in this order -->
+  <filter-mapping>
+    <filter-name>request-encoding</filter-name>
+    <url-pattern>/*</url-pattern>
+  </filter-mapping>
   <filter-mapping>
     <filter-name>security-headers</filter-name>
     <url-pattern>/*</url-pattern>

@@ -130,6 +130,7 @@ public final class Http {
                     case "getCookies" -> cookies.isEmpty() ? null : cookies.entrySet().stream()
                             .map(cookie -> new Cookie(cookie.getKey(), cookie.getValue())).toArray(Cookie[]::new);
                     case "isSecure" -> false;
+                    case "setCharacterEncoding" -> null;
                     case "getParameter" -> parameters.getOrDefault((String) arguments[0], new String[1])[0];
                     case "getParameterMap" -> parameters;
                     case "getInputStream" -> new RequestBody(content);
@@ -194,8 +195,13 @@ public final class Http {
                 });
     }
 
-    /** What is written as bytes is ASCII here. */
+    /** Expects UTF-8, in arrays that end with a whole character. */
     private final class Bytes extends ServletOutputStream {
+        @Override
+        public void write(byte[] bytes, int offset, int length) {
+            body.write(new String(bytes, offset, length, StandardCharsets.UTF_8));
+        }
+
         @Override
         public void write(int value) {
             body.write(value);
