@@ -5,6 +5,7 @@ import io.github.backstop.console.log.ConsoleMessage;
 import io.github.backstop.console.security.LoginSettings.Method;
 import io.github.backstop.console.security.oidc.LoginRefusedException;
 import io.github.backstop.console.security.oidc.ProviderUnavailableException;
+import io.github.backstop.formats.internal.TextCut;
 import jakarta.servlet.ServletException;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
@@ -18,6 +19,8 @@ public final class ConsoleSession {
     /** Carries the token. */
     public static final String HEADER = "X-Backstop-Token";
     private static final String ATTRIBUTE = ConsoleSession.class.getName();
+    /** Anybody can send a name, of any length. */
+    private static final int LONGEST_LOGGED_NAME = 200;
 
     private final Accounts accounts;
     private final Sessions sessions;
@@ -144,7 +147,7 @@ public final class ConsoleSession {
     }
 
     <T> Optional<T> failed(String who, String why) {
-        ConsoleMessage.LOGIN_FAILED.log(who, Client.of(request).address(), why);
+        ConsoleMessage.LOGIN_FAILED.log(TextCut.after(who, LONGEST_LOGGED_NAME), Client.of(request).address(), why);
         return Optional.empty();
     }
 

@@ -2,6 +2,7 @@
 package io.github.backstop.console.security;
 
 import com.nimbusds.jose.JOSEException;
+import com.nimbusds.jose.JOSEObjectType;
 import com.nimbusds.jose.JWSAlgorithm;
 import com.nimbusds.jose.JWSHeader;
 import com.nimbusds.jose.crypto.ECDSASigner;
@@ -59,8 +60,12 @@ final class FakeProvider implements AutoCloseable {
     }
 
     static String sign(JWTClaimsSet.Builder claims, ECKey with) {
+        return sign(claims, with, null);
+    }
+
+    static String sign(JWTClaimsSet.Builder claims, ECKey with, JOSEObjectType type) {
         try {
-            SignedJWT token = new SignedJWT(new JWSHeader.Builder(JWSAlgorithm.ES256).keyID("1").build(),
+            SignedJWT token = new SignedJWT(new JWSHeader.Builder(JWSAlgorithm.ES256).keyID("1").type(type).build(),
                     claims.build());
             token.sign(new ECDSASigner(with));
             return token.serialize();

@@ -6,15 +6,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.github.backstop.console.pages.LoginServlet;
 import io.github.backstop.console.testing.DefaultLogins;
 import io.github.backstop.console.testing.Http;
+import io.github.backstop.testing.database.LoggedLines;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class LoginFilterTest {
 
+    @RegisterExtension
+    final LoggedLines log = new LoggedLines("io.github.backstop.console");
     private final LoginFilter filter = new LoginFilter();
     private final LoginServlet servlet = new LoginServlet();
     private boolean passed;
@@ -183,6 +187,14 @@ class LoginFilterTest {
         servlet.doPost(logout.request(), logout.response());
         assertThat(callerAfter(logout)).isEmpty();
         assertThat(callerAfter(login)).as("a copy of the old cookie").isEmpty();
+    }
+
+    @Test
+    void aRefusedLoginLogsOnlyTheStartOfALongName() throws Exception {
+        pass(Http.get("/api", "/ports").header("Authorization", basic("😀".repeat(100_000) + ":wrong")));
+
+        assertThat(log.lines()).singleElement().asString().hasSizeLessThan(400)
+                .contains("BSTP0258W", "😀... at 192.0.2.7: login failed");
     }
 
     private Http pass(Http http) throws Exception {

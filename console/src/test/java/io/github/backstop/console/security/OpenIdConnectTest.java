@@ -3,6 +3,7 @@ package io.github.backstop.console.security;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.nimbusds.jose.JOSEObjectType;
 import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.PlainJWT;
 import com.nimbusds.oauth2.sdk.util.URLUtils;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Wrong tokens and a provider that is down. The browser tests use a real provider. */
@@ -229,6 +231,15 @@ class OpenIdConnectTest {
         provider.removed = true;
         SERVERS.advance(RECHECK);
         assertThat(List.of(stop(token).status, stop(token).status)).containsOnly(401);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"at+jwt, 200", "application/at+jwt, 200", "application/AT+JWT, 200", "JWT, 401", "logout+jwt, 401"})
+    void theTypeOfRfc9068MarksAnAccessToken(String type, int status) throws Exception {
+        start();
+
+        assertThat(stop(FakeProvider.sign(provider.idClaims(), provider.key, new JOSEObjectType(type))).status)
+                .isEqualTo(status);
     }
 
     @Test

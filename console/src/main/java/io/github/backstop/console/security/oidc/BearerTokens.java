@@ -30,7 +30,9 @@ import java.util.concurrent.ConcurrentHashMap;
  */
 final class BearerTokens {
 
+    /** RFC 9068, section 4, requires both spellings. */
     private static final JOSEObjectType ACCESS_TOKEN = new JOSEObjectType("at+jwt");
+    private static final JOSEObjectType ACCESS_TOKEN_IN_FULL = new JOSEObjectType("application/at+jwt");
     /** RFC 9068, Okta, Entra ID's versions 1 and 2, and AD FS. */
     private static final List<String> ACCESS_CLAIMS = List.of("scope", "client_id", "scp", "cid", "appid", "azpacr");
     private static final List<String> ID_CLAIMS = List.of("at_hash", "c_hash");
@@ -94,7 +96,8 @@ final class BearerTokens {
 
     private static boolean hasAccessTokenHeader(String token) {
         try {
-            return ACCESS_TOKEN.equals(JWTParser.parse(token).getHeader().getType());
+            JOSEObjectType type = JWTParser.parse(token).getHeader().getType();
+            return ACCESS_TOKEN.equals(type) || ACCESS_TOKEN_IN_FULL.equals(type);
         } catch (ParseException malformed) {
             return false;
         }
@@ -104,7 +107,7 @@ final class BearerTokens {
             throws LoginRefusedException, ProviderUnavailableException {
         DefaultJWTProcessor<SecurityContext> processor = new DefaultJWTProcessor<>();
         processor.setJWSTypeVerifier(
-                new DefaultJOSEObjectTypeVerifier<>(JOSEObjectType.JWT, ACCESS_TOKEN, null));
+                new DefaultJOSEObjectTypeVerifier<>(JOSEObjectType.JWT, ACCESS_TOKEN, ACCESS_TOKEN_IN_FULL, null));
         processor.setJWSKeySelector(provider.keys());
         processor.setJWTClaimsSetVerifier(
                 new DefaultJWTClaimsVerifier<>(settings.audience(), null, Set.of("iss", "exp")));
