@@ -42,6 +42,29 @@ class PropertiesTest {
         }
     }
 
+    static class WithChineseIds extends Simple {
+        @JmsListener(id = "订单", destination = "SALES")
+        public void sell(String text) {
+            seen.add("sold " + text);
+        }
+
+        @JmsListener(id = "退货", destination = "RETURNS")
+        public void refund(String text) {
+            seen.add("refunded " + text);
+        }
+    }
+
+    @Test
+    void listenersWhoseIdsGiveOneNameGetPortsOfTheirOwn() {
+        try (Site site = Site.with("ORDERS", "SALES", "RETURNS")) {
+            site.start(Map.of("id", "Aufträge"), WithChineseIds.class);
+
+            assertThat(List.of("Auftr-ge", "--sell", "--refund"))
+                    .map(name -> Ports.awaitState(name, "STARTED").getDestination())
+                    .containsExactly("ORDERS", "SALES", "RETURNS");
+        }
+    }
+
     @Test
     void aValueForAllIsLeftOutWhereItCannotApplyAndAPortsOwnWins() {
         try (Site site = Site.with("ORDERS")) {
