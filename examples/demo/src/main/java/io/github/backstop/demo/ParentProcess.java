@@ -7,6 +7,7 @@ final class ParentProcess {
     private ParentProcess() { }
 
     /** The JDK notices the end within five seconds. Nobody is left to read the exit code. */
+    @SuppressWarnings("FutureReturnValueIgnored") // halt neither returns nor throws
     static void haltWhenItEnds() {
         ProcessHandle.current().parent()
                 .ifPresent(parent -> parent.onExit().thenRun(() -> Runtime.getRuntime().halt(1)));
