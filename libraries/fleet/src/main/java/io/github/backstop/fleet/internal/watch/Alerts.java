@@ -15,6 +15,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Decides what the webhook is told. Every server decides, and the first one to record a change reports it. A server
@@ -25,8 +26,13 @@ final class Alerts {
     /** For so many times afterSeconds, a trouble that returns continues the last. That outlasts a retry's delay. */
     private static final int GAP_FACTOR = 4;
 
-    /** This server has seen the change since then, and ignores its absence until the second time. */
-    private record Observation(Change change, String action, Instant since, Instant heldUntil) {
+    /**
+     * This server has seen the change since then, and ignores its absence until the second time.
+     *
+     * @param waitedOn the servers on which an ordered port waited; their waits add up only while they fail alone
+     */
+    private record Observation(Change change, String action, Instant since, Instant heldUntil,
+            Optional<Witnesses> waitedOn) {
     }
 
     /** What this server has reported without the database, and when. */
@@ -41,6 +47,7 @@ final class Alerts {
     private final Map<Trouble.Key, Unrecorded> unrecorded = new HashMap<>();
     private final Successes successes = new Successes();
     private Map<Trouble.Key, Alert> recorded = Map.of();
+    private Set<Trouble.Key> lastJudged = Set.of();
 
     Alerts(Troubles troubles, SharedDatabase database, Outbox outbox, WatchSettings settings) {
         this.troubles = troubles;
@@ -57,8 +64,8 @@ final class Alerts {
                 reported.put(key, now.isAfter(own.sent().plus(Alert.REPEATED)) ? own.alert().aged() : own.alert()));
         successes.sample(view.allPorts(), reported.keySet(), now);
         Map<Trouble.Key, Trouble> judged = troubles.judge(view, here.ports(), shared, reported, successes);
-        observed.entrySet().removeIf(seen -> !judged.containsKey(seen.getKey())
-                && !now.isBefore(seen.getValue().heldUntil()));
+        observed.keySet().removeIf(key -> !stillCounts(key, judged.containsKey(key), view, now));
+        lastJudged = judged.keySet();
         judged.forEach((key, trouble) -> observed.put(key, observe(trouble, reported.get(key), now)));
         // Ends come first, so that a trouble that begins at the same time has the last word.
         List<Trouble> steady = judged.values().stream().filter(trouble -> isSteady(trouble, now))
@@ -79,6 +86,21 @@ final class Alerts {
         }
     }
 
+    private boolean stillCounts(Trouble.Key key, boolean isJudged, FleetView view, Instant now) {
+        Observation seen = observed.get(key);
+        if (isJudged && lastJudged.contains(key)) {
+            return true;
+        }
+        if (!isJudged && !now.isBefore(seen.heldUntil())) {
+            return false;
+        }
+        if (seen.waitedOn().isEmpty()) {
+            return true;
+        }
+        return view.allPorts().stream().filter(port -> port.name().equals(key.subject()))
+                .anyMatch(port -> new PausedServers(port, view.self(), seen.waitedOn().get()).failAlone(isJudged));
+    }
+
     /** @param reported null if it is not reported */
     private Observation observe(Trouble trouble, Alert reported, Instant now) {
         Change change = Change.of(trouble, reported);
@@ -90,9 +112,13 @@ final class Alerts {
         Kind kind = trouble.key().kind();
         boolean comesAndGoes = kind == Kind.FAILING
                 || (kind == Kind.PAUSED && trouble.condition().equals(Optional.of(Condition.PAUSED)));
-        boolean recurs = comesAndGoes && (change == Change.BEGAN || change.isRepetition());
+        // An ordered port's wait ends within seconds if another server takes the message.
+        boolean waits = kind == Kind.PAUSED && change == Change.BEGAN
+                && trouble.condition().equals(Optional.of(Condition.RETRYING));
+        boolean recurs = waits || (comesAndGoes && (change == Change.BEGAN || change.isRepetition()));
         return new Observation(change, trouble.action(), goesOn ? before.since() : now,
-                recurs ? now.plus(settings.after().multipliedBy(GAP_FACTOR)) : now);
+                recurs ? now.plus(settings.after().multipliedBy(GAP_FACTOR)) : now,
+                waits ? Optional.of(trouble.witnesses()) : Optional.empty());
     }
 
     /** Returns whether the trouble has differed from its record in the same way for long enough. */

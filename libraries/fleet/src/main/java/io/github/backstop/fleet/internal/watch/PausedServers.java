@@ -13,7 +13,7 @@ import java.util.stream.Stream;
  * and empties the queue, so neither says anything about them. The alert stores them, which outlasts their restarts.
  *
  * @param self     the name of the server that asks
- * @param recorded of the port's paused alert
+ * @param recorded of the port's paused alert, or of a wait that has not been reported
  */
 record PausedServers(FleetPort port, String self, Witnesses recorded) {
     /** Keeps a server's name apart from the marks, which are stored in the same column. */
@@ -33,6 +33,17 @@ record PausedServers(FleetPort port, String self, Witnesses recorded) {
     /** Returns those that are not known to have committed since. */
     List<String> unproven() {
         return recordedWith(Set.of(Doubt.OPEN, Doubt.LAPSED));
+    }
+
+    /**
+     * Returns whether one of them has not committed since, while another server has.
+     *
+     * @param again whether the port is held up again, which must then be a pause of that server
+     */
+    boolean failAlone(boolean again) {
+        boolean anotherCommits = with(Set.of(Doubt.PAUSED, Doubt.OPEN, Doubt.LAPSED)).count() < port.servers();
+        Set<Doubt> doubts = again ? Set.of(Doubt.PAUSED) : Set.of(Doubt.PAUSED, Doubt.OPEN);
+        return anotherCommits && !recordedWith(doubts).isEmpty();
     }
 
     private List<String> recordedWith(Set<Doubt> doubts) {

@@ -12,6 +12,7 @@ public final class SimulatedPort implements SimulatedPortMXBean {
     private static final int POLL_SECONDS = 60;
     private static final int PAUSES_AFTER = 60;
     private static final int SHORT_PAUSE = 50;
+    private static final int WAITS_EVERY = 40;
     private static final int FAILING_AFTER = 70;
     private static final int RARELY_FAILING_AFTER = 240;
     private static final List<Fault> DELIVERING = List.of(Fault.NONE, Fault.OUTAGE, Fault.POISON_IN_ORDER,
@@ -23,7 +24,11 @@ public final class SimulatedPort implements SimulatedPortMXBean {
         POISON_IN_ORDER("paused"), HANG("stalled"), SOME_FAIL("failing"), SOME_FAIL_WITH_LONG_DELAY("failing"),
         STOP_AND_BACKLOG("stopped stalled"), STOP_AND_IDLE("stopped"), INITIAL_STOP, STANDBY, STANDBY_AND_BACKLOG,
         /** Each delivery fails, and another server commits its retry. So the queue is empty, and pauses are short. */
-        LOST_DIRECTORY("paused");
+        LOST_DIRECTORY("paused"),
+        /** The same on a port that keeps the order. Poison whose retries are soon over looks alike. */
+        SHORT_WAITS("paused"),
+        /** A message fails now and then, and its retry commits on this server. */
+        SHORT_WAITS_AND_COMMITS;
 
         private final String events;
 
@@ -104,6 +109,7 @@ public final class SimulatedPort implements SimulatedPortMXBean {
             case INITIAL_STOP -> stop("INITIAL_STATE");
             case STANDBY, STANDBY_AND_BACKLOG -> show("STANDBY", "STARTED", "EXCLUSIVE_QUEUE");
             case LOST_DIRECTORY -> failAlone(seconds);
+            case SHORT_WAITS, SHORT_WAITS_AND_COMMITS -> waitBriefly(seconds);
         }
     }
 
@@ -125,6 +131,15 @@ public final class SimulatedPort implements SimulatedPortMXBean {
         rolledBack++;
         if (seconds % pausesEvery < SHORT_PAUSE) {
             show("PAUSED", "RECOVERING", "OUTAGE");
+        }
+    }
+
+    private void waitBriefly(long seconds) {
+        if (seconds % WAITS_EVERY == 0) {
+            rolledBack++;
+            show("RETRYING", "RECOVERING", "FAILED_MESSAGE");
+        } else if (fault == Fault.SHORT_WAITS_AND_COMMITS) {
+            committed++;
         }
     }
 
@@ -154,7 +169,7 @@ public final class SimulatedPort implements SimulatedPortMXBean {
             String expiry = lifetime == 0 ? "" : Instant.ofEpochSecond(now + lifetime).toString();
             polls = switch (fault) {
                 case NO_QUEUE_MANAGER, WRONG_PASSWORD -> List.of();
-                case NONE_AND_IDLE, STOP_AND_IDLE, INITIAL_STOP, STANDBY, LOST_DIRECTORY ->
+                case NONE_AND_IDLE, STOP_AND_IDLE, INITIAL_STOP, STANDBY, LOST_DIRECTORY, SHORT_WAITS ->
                         List.of(new Poll("INPUT", "ORDERS", 0, time, ""));
                 default -> List.of(new Poll("INPUT", "ORDERS", 2, time, expiry));
             };

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.backstop.fleet.internal.member.SimulatedPort.Fault;
 import io.github.backstop.fleet.internal.member.SimulatedServer;
+import java.util.List;
+import java.util.Map;
 import javax.management.JMException;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -28,6 +30,58 @@ class SeveralServersAlertsTest extends SimulatedAlerts {
 
         assertThat(during(Fault.NONE, 60)).singleElement().asString().contains("A delivery has succeeded")
                 .doesNotContain("may remain");
+    }
+
+    @Test
+    void aServerThatFailsEveryDeliveryOfAnOrderedPortIsNamedOnce() throws JMException {
+        fleet.pass(30);
+        fleet.faults.put("b", Fault.SHORT_WAITS);
+        assertThat(texts(90)).singleElement().asString().contains("on server b (1 of 2 servers)");
+        assertThat(texts(600)).isEmpty();
+
+        assertThat(during(Fault.NONE, 60)).singleElement().asString().contains("A delivery has succeeded");
+    }
+
+    /** A third server never gets a message, and so commits nothing. */
+    @ParameterizedTest
+    @CsvSource({"NONE, SHORT_WAITS_AND_COMMITS", "SHORT_WAITS_AND_COMMITS, SHORT_WAITS_AND_COMMITS",
+        "SHORT_WAITS, SHORT_WAITS"})
+    void shortWaitsOnAHealthyFleetDoNotAddUp(Fault ofA, Fault ofB) throws JMException {
+        fleet.boot("c", 0, 0);
+        fleet.faults.putAll(Map.of("a", ofA, "b", ofB, "c", Fault.NONE_AND_IDLE));
+
+        assertThat(texts(300)).isEmpty();
+    }
+
+    @Test
+    void norDoThoseOfDifferentServers() throws JMException {
+        fleet.boot("c", 0, 0);
+        for (String server : List.of("b", "c")) {
+            fleet.faults.put(server, Fault.SHORT_WAITS);
+            fleet.pass(10);
+            fleet.faults.put(server, Fault.NONE_AND_IDLE);
+            fleet.pass(50);
+        }
+
+        assertThat(fleet.sent).isEmpty();
+    }
+
+    @Test
+    void norDoesAShortWaitAddToAShortDisconnection() throws JMException {
+        fleet.faults.put("b", Fault.SHORT_WAITS);
+        fleet.pass(40);
+        during(Fault.NO_QUEUE_MANAGER, 10);
+        during(Fault.NONE, 60);
+
+        assertThat(fleet.sent).isEmpty();
+    }
+
+    @Test
+    void poisonThatHoldsUpAnOrderedPortIsOneAlert() throws JMException {
+        during(Fault.POISON_IN_ORDER, 900);
+        during(Fault.NONE, 120);
+
+        assertThat(fleet.sent).extracting(AlertSimulation.Sent::firing).containsExactly(true, false);
     }
 
     @ParameterizedTest
