@@ -24,6 +24,10 @@ public final class PropertyMetadata {
                 "The causes for which a port makes the application's health DOWN, or NONE. The production profile adds "
                         + "NO_PLACE_FOR_MESSAGE and STALLED to the default.",
                 String.join(",", PortsHealth.DEFAULT)));
+        entries.add(entry(BackstopAutoConfiguration.PORTS_HEALTH, "java.lang.Boolean",
+                "Whether to enable the health component listenerPorts.", "true"));
+        entries.add(entry(BackstopAutoConfiguration.CONDITIONS_HEALTH, "java.lang.Boolean",
+                "Whether to enable the health component listenerPortConditions.", "true"));
         Path file = Path.of(arguments[0]);
         Files.createDirectories(file.getParent());
         Files.writeString(file, "{\"properties\": [\n" + String.join(",\n", entries) + "\n]}\n");

@@ -183,7 +183,8 @@ class AdoptionTest {
         assertThat(site.logged("BSTP4310W")).singleElement().asString().contains("mock");
         site.application.close();
         assertThatThrownBy(() -> site.start(mock(), Map.of("backstop.ports.orders.retry-for", "1m"), Simple.class))
-                .hasStackTraceContaining("backstop.ports.orders has values");
+                .hasStackTraceContaining("backstop.ports.orders has values")
+                .hasStackTraceContaining("set backstop.enabled=false");
 
         site.start(production, Simple.class);
         Ports.awaitState("orders", "STARTED");

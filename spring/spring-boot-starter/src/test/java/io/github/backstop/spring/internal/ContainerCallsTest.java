@@ -44,6 +44,7 @@ import org.springframework.jms.connection.ConnectionFactoryUtils;
 import org.springframework.jms.connection.SessionProxy;
 import org.springframework.jms.connection.UserCredentialsConnectionFactoryAdapter;
 import org.springframework.jms.core.JmsTemplate;
+import org.springframework.jms.listener.DefaultMessageListenerContainer;
 import org.springframework.jms.listener.SessionAwareMessageListener;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
@@ -246,6 +247,46 @@ class ContainerCallsTest {
         finish.release();
 
         assertThat(replied.join()).isTrue();
+    }
+
+    @Test
+    void afterARestartDuringADeliveryTheContainerIsRunningAndCanBeStopped() {
+        properties.put("concurrency", "2-2");
+        Simple application = start();
+        application.work = text -> finish.acquireUninterruptibly();
+        site.send("ORDERS", "1");
+        await().until(finish::hasQueuedThreads);
+        DefaultMessageListenerContainer container = site.container("orders");
+
+        container.stop();
+        container.start();
+        assertThat(container.isRunning()).isTrue();
+        CompletableFuture<Void> stopped = CompletableFuture.runAsync(site.application::stop);
+        await().until(() -> !container.isRunning());
+        finish.release(2);
+        stopped.join();
+        site.send("ORDERS", "2");
+
+        assertThat(container.isRunning()).isFalse();
+        assertThat(container.getActiveConsumerCount()).isZero();
+        assertThat(application.seen).containsExactly("1");
+        site.application.start();
+        await().until(() -> site.queue("ORDERS.OUT").isSettledAt(2));
+    }
+
+    @Test
+    void aStoppedContainerCountsAConsumerUntilItsListenerHasReturned() {
+        start().work = text -> finish.acquireUninterruptibly();
+        site.send("ORDERS", "1");
+        DefaultMessageListenerContainer container = site.container("orders");
+        await().until(() -> finish.hasQueuedThreads() && container.getActiveConsumerCount() == 1);
+
+        container.stop();
+        assertThat(container.getActiveConsumerCount()).isEqualTo(1);
+        finish.release();
+
+        await().until(() -> container.getActiveConsumerCount() == 0);
+        assertThat(site.queue("ORDERS.OUT").isSettledAt(1)).isTrue();
     }
 
     @Test
