@@ -49,14 +49,22 @@ record WildFlySetup(MBeanServer jmx) {
             boolean login = !(text(pool, "recoveryUsername") + text(pool, "recoverySecurityDomain")
                     + text(pool, "recoveryAuthenticationContext") + text(pool, "securityDomain")).isEmpty()
                     || text(pool, "recoveryElytronEnabled").equals("true");
-            if (text(pool, "className").startsWith("io.github.backstop.") && !text(pool, "enabled").equals("false")
-                    && (!login || text(pool, "noRecovery").equals("true"))) {
+            boolean ours = text(pool, "className").startsWith("io.github.backstop.")
+                    && !text(pool, "enabled").equals("false");
+            if (ours && hasXa(pool) && (!login || text(pool, "noRecovery").equals("true"))) {
                 factories.add(new ServerSetup.Factory(text(pool, "jndiName"), "/subsystem=resource-adapters"
                         + "/resource-adapter=" + pool.getKeyProperty("resource-adapter") + "/connection-definitions="
                         + pool.getKeyProperty("connection-definitions")));
             }
         }
         return factories;
+    }
+
+    /** A pool without XA has nothing to recover. */
+    private boolean hasXa(ObjectName pool) throws JMException {
+        ObjectName adapter = new ObjectName(SUBSYSTEM + "resource-adapters,resource-adapter="
+                + pool.getKeyProperty("resource-adapter"));
+        return !text(adapter, "transactionSupport").matches("(No|Local)Transaction");
     }
 
     private List<JdbcPool> dataSources() throws JMException {
