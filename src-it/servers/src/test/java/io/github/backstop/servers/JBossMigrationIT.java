@@ -5,10 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.github.backstop.migration.MigrateCommand;
+import io.github.backstop.servers.migrated.jboss.Answers;
+import io.github.backstop.servers.migrated.jboss.AuditedOrders;
 import io.github.backstop.servers.migrated.jboss.ByName;
 import io.github.backstop.servers.migrated.jboss.Forward;
 import io.github.backstop.servers.migrated.jboss.Older;
 import io.github.backstop.servers.migrated.jboss.PrintingListener;
+import io.github.backstop.servers.migrated.jboss.Quotes;
 import io.github.backstop.servers.migrated.jboss.Refunds;
 import io.micrometer.common.KeyValue;
 import io.micrometer.observation.Observation;
@@ -38,14 +41,31 @@ import picocli.CommandLine;
 class JBossMigrationIT {
     private static final String OUTPUT = "out/forward/";
     private static final String DEPLOYMENTS = Stream.of("forward.war", "byname.jar", "shop.war")
-            .map(name -> "deploy " + OUTPUT + "apps/" + name + "\n").collect(Collectors.joining());
+            .map(name -> "deploy " + OUTPUT + "apps/" + name + "\n").collect(Collectors.joining())
+            + "deploy " + OUTPUT + "../desk/apps/desk.jar\n";
+    private static final String NO_TRANSACTION = """
+            <resource-adapter id="wmq.jakarta.jmsra.rar">
+              <archive>wmq.jakarta.jmsra.rar</archive>
+              <transaction-support>NoTransaction</transaction-support>
+              <connection-definitions>
+                <connection-definition jndi-name="java:/jms/Host" pool-name="Host"
+                    class-name="com.ibm.mq.jakarta.connector.outbound.ManagedConnectionFactoryImpl">
+                  <config-property name="hostName">127.0.0.1</config-property>
+                  <config-property name="port">%d</config-property>
+                  <config-property name="queueManager">QM1</config-property>
+                  <security><application/></security>
+                </connection-definition>
+              </connection-definitions>
+            </resource-adapter>
+            """;
     private static final String OLD_WEB_XML = "<!DOCTYPE web-app PUBLIC '-//Sun Microsystems, Inc.//DTD Web "
             + "Application 2.3//EN' 'http://java.sun.com/dtd/web-app_2_3.dtd'><web-app/>";
     private static final String RAISED_WEB_XML = "<web-app xmlns='http://java.sun.com/xml/ns/javaee' version='3.0'/>";
     private static final List<String> REFUNDS = IntStream.range(0, 10).mapToObj(i -> "refund " + i).toList();
 
     private final ClientQueues queues = new ClientQueues("QM1",
-            Stream.of("FORWARD", "STOCK", "COPIES", "BYNAME", "REPLIES", "OLDER", "REFUNDS")
+            Stream.of("FORWARD", "STOCK", "COPIES", "BYNAME", "REPLIES", "OLDER", "REFUNDS", "DESK", "ASK", "ANSWER",
+                            "QUOTES", "AUDIT")
                     .map("DEFINE QLOCAL(%1$s) BOTHRESH(3) BOQNAME(%1$s.BOQ)\nDEFINE QLOCAL(%1$s.BOQ)\n"::formatted)
                     .collect(Collectors.joining()));
     private Site site = Site.prepare("JBossMigrationIT", "", queues.port(), List.of());
@@ -67,6 +87,7 @@ class JBossMigrationIT {
         queues.send("BYNAME", List.of("bad"));
         queues.send("OLDER", List.of("bad"));
         queues.send("REFUNDS", REFUNDS);
+        queues.send("DESK", List.of("bad"));
     }
 
     @AfterEach
@@ -77,7 +98,8 @@ class JBossMigrationIT {
     @Test
     void onPayara() throws Exception {
         migrateAndEdit();
-        String commands = output("payara.sh").lines().filter(line -> line.startsWith("asadmin "))
+        String commands = (output("payara.sh") + output("../desk/payara.sh")).lines()
+                .filter(line -> line.startsWith("asadmin "))
                 .map(line -> line.substring("asadmin ".length()) + "\n").collect(Collectors.joining());
         Payara payara = new Payara();
         try (ServerProcess server = payara.launch(site)) {
@@ -93,16 +115,27 @@ class JBossMigrationIT {
         migrateAndEdit();
         String commands = output("wildfly.cli").replaceFirst("(.*connection-definitions=.*shop.*/config-properties=).*",
                 "$0\n$1applicationSessions:add(value=WEBSPHERE)");
+        // both scripts add and activate the ports' adapter
+        commands = commands.replaceFirst(".*=backstop:activate", "")
+                + output("../desk/wildfly.cli").replaceFirst(".*=backstop:add.*", "");
+        site.add("backstop-no-rar.ear");
         WildFly wildFly = new WildFly();
         try (ServerProcess server = wildFly.launch(site)) {
-            wildFly.configure(site, site.write("deploy backstop.rar\n" + commands + DEPLOYMENTS, "install.cli"));
+            wildFly.addUser(site, "operator", "secret", "backstop-operator");
+            wildFly.configure(site, site.write("deploy backstop.rar\n" + commands + output("wildfly-console.cli")
+                    + DEPLOYMENTS, "install.cli"));
             assertAllRun(server);
+            assertThat(new ConsoleAccess(wildFly.httpPort(), "operator", site.write("secret", "password"))
+                    .attempt("check").out()).as("a pool without XA needs no login for recovery")
+                    .contains("node id").doesNotContain("does not recover it");
         }
     }
 
     @Test
     void onLiberty() throws Exception {
         migrateAndEdit();
+        site.move("out/desk/liberty-server.xml", Liberty.SERVER + "configDropins/overrides/desk.xml");
+        site.move("out/desk/apps/desk.jar", OUTPUT + "apps/desk.jar");
         try (ServerProcess server = liberty("backstop.rar")) {
             assertAllRun(server);
         }
@@ -129,6 +162,7 @@ class JBossMigrationIT {
     }
 
     private void assertAllRun(ServerProcess server) {
+        assertSendsDoNotWaitForTheCommit(server);
         awaitTexts(server, "COPIES", List.of("delivered", "received"));
         for (String queue : List.of("BYNAME", "OLDER")) {
             awaitTexts(server, queue + ".BOQ", List.of("bad"));
@@ -137,6 +171,14 @@ class JBossMigrationIT {
         }
         awaitTexts(server, "REPLIES", List.of("later"));
         awaitTexts(server, "REFUNDS.BOQ", REFUNDS);
+    }
+
+    /** The port still rolls the bad order back, although its own factory has no transactions. */
+    private void assertSendsDoNotWaitForTheCommit(ServerProcess server) {
+        awaitTexts(server, "DESK.BOQ", List.of("bad"));
+        assertThat(queues.texts("AUDIT")).containsExactly("bad", "bad", "bad");
+        queues.send("DESK", List.of("bolts"));
+        awaitTexts(server, "QUOTES", List.of("price of bolts"));
     }
 
     private void awaitTexts(ServerProcess server, String queue, List<String> texts) {
@@ -157,6 +199,10 @@ class JBossMigrationIT {
                 .contains("forward.war runs on Payara, WildFly, Liberty", "byname.jar runs on Payara, WildFly, Liberty")
                 .containsPattern("Refunds.class.* set applicationSessions=WEBSPHERE on its factory")
                 .doesNotContain("shop.war runs on");
+        migrate(site.write(NO_TRANSACTION.formatted(queues.port()), "old/desk.xml"), "--ear=" + new Archive()
+                .classes("", AuditedOrders.class, Quotes.class, Answers.class)
+                .write(site.directory().resolve("desk.jar")));
+        assertThat(output("../desk/report.txt")).contains("desk.jar runs on Payara, WildFly, Liberty");
     }
 
     private String migrate(Path archive, String... options) throws IOException {

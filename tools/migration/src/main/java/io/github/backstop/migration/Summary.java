@@ -10,6 +10,7 @@ import io.github.backstop.migration.plan.PortPlan;
 import io.github.backstop.migration.plan.ServerPlan;
 import io.github.backstop.migration.write.Counts;
 import io.github.backstop.migration.write.internal.Advice;
+import io.github.backstop.migration.write.internal.VerdictLines;
 import io.github.backstop.port.text.SafeText;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -52,9 +53,9 @@ final class Summary {
         if (!json) {
             print(out, "BSTP0522I server " + plan.server().path() + ": " + Counts.ports(plan)
                     + ", written to " + directory);
-            Advice.opening(plan).forEach(line -> print(out, line));
             plan.findings().forEach(finding -> print(out, finding.line()));
             Advice.lines(plan).forEach(line -> print(out, line));
+            new VerdictLines(plan).lines().forEach(line -> print(out, line)); // last, so that they stay in view
         }
     }
 

@@ -124,8 +124,8 @@ class BeanVerdictsTest {
                 <ejb-jar xmlns='http://xmlns.jcp.org/xml/ns/javaee' version='3.2'><enterprise-beans><session>
                 <ejb-name>Old</ejb-name><business-remote>%s</business-remote><ejb-class>%s</ejb-class>
                 </session></enterprise-beans></ejb-jar>""".formatted(Plain.class.getName(), Base.class.getName())))))
-                .contains("a.jar needs these changes on Payara:", "b.jar needs these changes on Payara:",
-                        "Implied of a.jar, Old of b.jar");
+                .containsPattern("  - on Payara, .*a\\.jar.* remote beans .*Implied of a.jar, Old of b.jar")
+                .containsPattern("  - on Payara, .*b\\.jar.* remote beans .*Implied of a.jar, Old of b.jar");
     }
 
     @Test
@@ -164,7 +164,7 @@ class BeanVerdictsTest {
     @Test
     void applicationSignOnInAnAnnotationIsInPayarasVerdict() throws Exception {
         assertThat(input.migrate(input.write("a.jar", zip(SignsOn.class, Database.class))))
-                .contains("a.jar needs these changes on Payara:", "SignsOn.class signs on to a data source itself");
+                .containsPattern("a.jar fails on Payara if .*\n.*SignsOn.class signs on to a data source itself");
     }
 
     @Test

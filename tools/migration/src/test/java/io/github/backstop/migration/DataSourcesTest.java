@@ -93,7 +93,7 @@ class DataSourcesTest {
                 <resource-ref name='jdbc/db' isolation-level='TRANSACTION_SERIALIZABLE'/>
                 </message-driven></ejb-jar-ext>""");
 
-        assertThat(cell.migrate()).contains("jdbc/db -> jdbc/Claims_SERIALIZABLE\n", "jdbc/other -> jdbc/Claims\n");
+        assertThat(cell.migrate()).contains("jdbc/db -> jdbc/Claims_SERIALIZABLE,", "jdbc/other -> jdbc/Claims\n");
         assertThat(cell.written("payara.sh")).containsPattern("--isolationlevel serializable .*Claims_SERIALIZABLE")
                 .containsPattern("--isolationlevel repeatable-read .* jdbc_Claims_pool\n");
         assertThat(cell.descriptor("ibm-ejb-jar-ext.xml")).contains("TRANSACTION_SERIALIZABLE");
@@ -212,7 +212,7 @@ class DataSourcesTest {
         TestCell cell = cell(DB2, REFERENCE + "<resource-ref name='jdbc/audit' binding-name='jdbc/Claims'>"
                 + "<authentication-alias name='auditor'/></resource-ref>");
 
-        assertThat(cell.migrate()).contains("jdbc/db -> jdbc/Claims\n", "jdbc/audit -> jdbc/Claims_auditor");
+        assertThat(cell.migrate()).contains("jdbc/db -> jdbc/Claims,", "jdbc/audit -> jdbc/Claims_auditor");
         assertThat(cell.plan().dataSources()).extracting(plan -> plan.secrets().get("password").variable())
                 .containsExactly("MQ_DB_PASSWORD", "MQ_AUDITOR_PASSWORD");
         assertThat(cell.descriptor("ibm-ejb-jar-bnd.xml")).doesNotContain("authentication-alias");

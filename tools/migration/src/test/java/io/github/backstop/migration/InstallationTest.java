@@ -25,6 +25,8 @@ class InstallationTest {
 
         assertThat(cell.written("payara.sh")).contains("transaction-service.automatic-recovery=true\n")
                 .containsPattern("--transactionsupport XATransaction .* recovery_");
+
+        cell.replace("resources.xml", "XAEnabled='false'", "").migrate();
         assertThat(cell.written("wildfly.cli")).contains("recovery-username=", "recovery-password=",
                 "jboss.tx.node.id");
     }
@@ -74,7 +76,9 @@ class InstallationTest {
     void retryForIsSuggestedAndNotSet() throws Exception {
         TestCell cell = new TestCell(directory);
 
-        assertThat(cell.migrate()).containsPattern("BSTP2405I consider --profile production.* for lp/ClaimsPort");
+        assertThat(cell.migrate()).containsPattern("BSTP2405I .*consider --profile production");
+        assertThat(cell.run(cell.profile, "--json").out())
+                .containsPattern("consider --profile production[^\"]* for lp/ClaimsPort");
         for (String file : List.of("payara.sh", "wildfly.cli", "liberty-server.xml")) {
             assertThat(cell.written(file)).doesNotContain("outageDetection", "retryFor")
                     .contains("applicationSessions", "WEBSPHERE");
@@ -88,10 +92,9 @@ class InstallationTest {
     }
 
     @Test
-    void theReportBeginsWithWhatAnOutageDoes() throws Exception {
-        assertThat(new TestCell(directory).migrate().lines().skip(1).limit(2)).satisfiesExactly(
-                line -> assertThat(line).startsWith("BSTP2412W while a database is down, good messages count as"),
-                line -> assertThat(line).contains("cannot reach its queue manager for 300 s stops"));
+    void theReportSaysWhatAnOutageDoesBeforeItsFindings() throws Exception {
+        assertThat(new TestCell(directory).migrate().lines().toList().get(1)).startsWith("BSTP2412W")
+                .contains("poison while a database is down", "cannot reach its queue manager for 300 s");
     }
 
     @Test

@@ -40,7 +40,8 @@ class JBossHabitsTest {
         "javax.transaction.TransactionManager, mappedName=@, use the new"})
     void aResourceWithWildFlysNameNeedsAnEditElsewhere(String type, String members, String remedy) throws IOException {
         for (String name : List.of("java:jboss/jms/out", "java:/jms/out", "java:jms/out")) {
-            assertThat(input.migrate(injecting(type, members.replace("@", name)))).contains("on Payara and Liberty, "
+            input.migrate(injecting(type, members.replace("@", name)));
+            assertThat(input.findings()).contains("on Payara and Liberty, "
                     + "application a.war has a @Resource with " + name + ", a name that only WildFly can have; "
                     + remedy);
             assertThat(input.results()).startsWith("CANNOT_START").endsWith("CANNOT_START");

@@ -45,6 +45,8 @@ class LibertyVariablesTest {
         input.write(Path.of(SERVER + file).normalize().toString(), text);
 
         assertThat(migrate("<variable name='mq.host' defaultValue='dev'/>", "hostName='${mq.host}'"))
+                .contains("server.xml:3: check variable " + name + "=prod in secrets.env, from " + Path.of(file));
+        assertThat(input.findings())
                 .containsPattern("BSTP2409W server.xml:3: .*mq.host.* prod, from \\Q" + Path.of(file));
         assertThat(input.written("secrets.env")).contains("\n" + name + "=prod\n");
         assertThat(input.written("payara.sh")).contains("hostName=${ENV\\=" + name + "}");
@@ -53,7 +55,9 @@ class LibertyVariablesTest {
 
     @Test
     void aDefaultThatIsTakenNamesWhatWasNotRead() throws Exception {
-        assertThat(migrate("<variable name='mq.host' defaultValue='dev'/>", "hostName='${mq.host}'"))
+        migrate("<variable name='mq.host' defaultValue='dev'/>", "hostName='${mq.host}'");
+
+        assertThat(input.findings())
                 .containsPattern("dev, its default in server.xml:1.*environment and command line were not read");
     }
 

@@ -154,7 +154,7 @@ class ServerBindingsTest {
                   <global-transaction transaction-time-out='600'/><local-transaction unresolved-action='COMMIT'/>
                   <resource-ref name='db' isolation-level='TRANSACTION_SERIALIZABLE' commit-priority='2'/>
                 </message-driven></ejb-jar-ext><autoStart>false</autoStart><resourceAdapter id='own'/>"""))
-                .contains("transaction timeout on Payara: 600 s", "unresolved-action=COMMIT", "commit-priority=2",
+                .contains("timeout on Payara, WildFly: 600 s", "unresolved-action=COMMIT", "commit-priority=2",
                         "jdbc/shop at TRANSACTION_SERIALIZABLE", "the settings [autoStart, resourceAdapter]");
     }
 

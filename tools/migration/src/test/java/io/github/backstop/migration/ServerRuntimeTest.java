@@ -61,7 +61,7 @@ class ServerRuntimeTest {
                 </message-driven></ejb-jar-ext>""");
 
         assertThat(cell.migrate()).contains("ClaimBean has its own transaction timeout of 600 s",
-                "timeout on Payara: 600 s", "timeout on WildFly: 600 s", "timeout on Liberty: 120 s");
+                "timeout on Payara, WildFly: 600 s", "timeout on Liberty: 120 s");
     }
 
     @Test
@@ -71,10 +71,10 @@ class ServerRuntimeTest {
         assertThat(input.migrate(input.write("server.xml", """
                 <server><transaction totalTranLifetimeTimeout='15m'/>
                 <jmsQueue jndiName='q'><properties.wmqJms baseQueueName='Q'/></jmsQueue></server>""")))
-                .contains("timeout on WildFly: 900 s").doesNotContain("timeout on Liberty");
+                .contains("timeout on Payara, WildFly: 900 s").doesNotContainPattern("timeout on .*Liberty");
         assertThat(input.migrate(input.write("mq.cli",
                 "/subsystem=resource-adapters/resource-adapter=mq:add(archive=wmq.jmsra.rar)")))
-                .contains("timeout on Liberty: 300 s").doesNotContain("timeout on WildFly");
+                .contains("timeout on Payara, Liberty: 300 s").doesNotContainPattern("timeout on .*WildFly");
     }
 
     @Test

@@ -164,6 +164,17 @@ final class TestInput {
         return new String(bytes, StandardCharsets.ISO_8859_1).replaceAll(">\\s+<", "><");
     }
 
+    /** Returns the findings of the JSON, one on each line. The report shortens some. */
+    String findings() {
+        StringBuilder lines = new StringBuilder();
+        for (Object one : server.getJSONArray("findings")) {
+            JSONObject finding = (JSONObject) one;
+            lines.append("%s %s:%s: %s".formatted(finding.get("id"), finding.get("file"), finding.get("line"),
+                    finding.get("text"))).append('\n');
+        }
+        return lines.toString();
+    }
+
     /** Returns the result of each verdict, in the order Payara, WildFly, Liberty. */
     String results() {
         List<String> results = new ArrayList<>();

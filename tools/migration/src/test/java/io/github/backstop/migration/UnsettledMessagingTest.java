@@ -132,7 +132,7 @@ class UnsettledMessagingTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"first failure (maximumRetries=0 or maxSequentialDeliveryFailures=0)",
-        "report.txt lists are carried over", "clientId of its old", "Liberty: see BSTP2410W", "name each bean"})
+        "besides ports and references", "clientId of its old", "Liberty: see BSTP2410W", "name each bean"})
     void theReportSaysWhatIsLeftToDo(String text) throws Exception {
         assertThat(migrate(Order.class, "META-INF/jboss-ejb3.xml", ejbJar("*", "messageSelector=a = 1"), EJB_JAR,
                 ejbJar("Order", "destinationType=javax.jms.Topic", "subscriptionDurability=Durable"))).contains(text);

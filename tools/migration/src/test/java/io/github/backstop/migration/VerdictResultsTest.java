@@ -133,7 +133,7 @@ class VerdictResultsTest {
         Path server = input.write("server.xml", LIBERTY.formatted("ccdtURL='file:///ccdt.json' queueManager=' '"));
 
         assertThat(input.migrate(server, "--ear", input.write("a.jar", zip(Sender.class))))
-                .containsPattern("  - server.xml has a finding \\(BSTP0511W\\)");
+                .containsPattern("  - server.xml:2 has a finding \\(BSTP0511W\\)");
         assertThat(input.results()).isEqualTo(NOWHERE);
         input.migrate(server, "--ear", war(classWithStrings("other"), ""));
         assertThat(input.results()).isEqualTo(EVERYWHERE);

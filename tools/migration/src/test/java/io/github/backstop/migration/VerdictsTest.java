@@ -108,9 +108,11 @@ class VerdictsTest {
 
     @Test
     void aFindingNamesTheServersThatItIsAbout() throws Exception {
-        assertThat(input.migrate(war("java.util.List", "WEB-INF/classes/META-INF/persistence.xml", """
+        input.migrate(war("java.util.List", "WEB-INF/classes/META-INF/persistence.xml", """
                 <persistence><persistence-unit><provider>org.eclipse.persistence.jpa.PersistenceProvider</provider>
-                </persistence-unit></persistence>""")))
+                </persistence-unit></persistence>"""));
+
+        assertThat(input.findings())
                 .containsPattern("BSTP0703W .*: on WildFly, application shop.war names the provider");
     }
 

@@ -141,13 +141,15 @@ class WildFlyEditTest {
     @Test
     void ofTwoDefaultsNeitherIsChosen() throws Exception {
         assertThat(migrate(property("a", "hostName", "${env.H:a}") + property("b", "hostName", "${env.H:b}")))
-                .contains("It was a, its default and b, its default");
+                .contains("it was a, its default and b, its default");
         assertThat(input.written("secrets.env")).contains("\nH=\n");
     }
 
     @Test
     void aPropertyThatTheStartScriptMayGiveIsAFindingAndStaysOneOnWildFly() throws Exception {
-        assertThat(migrate(property("a", "hostName", "${mq.host:localhost}")))
+        migrate(property("a", "hostName", "${mq.host:localhost}"));
+
+        assertThat(input.findings())
                 .containsPattern("BSTP2409W .*localhost, its default.*-D options of its start script were not read");
         assertThat(input.written("wildfly.cli")).contains("\"${mq.host,env.MQ_HOST}\"");
     }
@@ -166,8 +168,8 @@ class WildFlyEditTest {
         String report = input.migrate(input.write("mq.cli", cli(Stream.of("eu", "us").map(profile -> script
                 .replace("@", "/profile=" + profile + "@").replace("HOST", profile)).collect(Collectors.joining()))));
 
-        assertThat(report).contains("hostName=eu", "mq.cli:18: the input has a line that is not followed, because it "
-                + "is for the profile us").doesNotContain("hostName=us");
+        assertThat(report).contains("hostName=eu").doesNotContain("hostName=us")
+                .containsPattern("a line that is not followed, because it is for the profile us.* mq.cli:18");
         assertThat(input.written("edited/mq.cli")).doesNotContain("com.ibm").contains(
                 cli("/profile=eu@/config-properties=reconn"), cli("/profile=us@/config-properties=reconn"));
     }

@@ -32,6 +32,7 @@ final class BeanActivation {
     String destinationType = "";
     String listener = "";
     String adapter = "";
+    String transactionType = "Container";
     private String poolSize = "";
 
     BeanActivation(Source source) {
@@ -56,6 +57,7 @@ final class BeanActivation {
         link = first(bean.textOf("message-destination-link"), link);
         destinationType = first(bean.textOf("message-destination-type"), destinationType);
         listener = first(bean.textOf("messaging-type"), listener);
+        transactionType = first(bean.textOf("transaction-type"), transactionType);
         adapter = first(bean.textOf("resource-adapter-name"), adapter);
         bean.descendants("resource-adapter-mid").forEach(one -> adapter = one.text());
         bean.descendants("max-pool-size").forEach(one -> poolSize = one.text());

@@ -26,7 +26,7 @@ final class InputVariables {
     private static final Pattern NEEDS_VALUE = Pattern.compile("id|jndi-?[nN]ame|\\w+(Ref|Lookup)|autoStart|useJNDI"
             + "|destinationType|transportType|max(?!BatchSize).*|(reconnection|startup)Retry.*|subscriptionDurability"
             + "|acknowledgeMode|shareConvAllowed|cloneSupport|wildcardFormat|targetClientMatching|brokerVersion"
-            + "|providerVersion|\\w+(Interval|Timeout)|resourceAdapter");
+            + "|providerVersion|\\w+(Interval|Timeout)|resourceAdapter|transactionSupport");
     /** What secrets.env can hold for a shell and for Liberty alike. */
     private static final Pattern PLAIN = Pattern.compile("[\\w./:,-]*");
     private static final int DEEPEST = 20;
@@ -212,21 +212,38 @@ final class InputVariables {
         kept.forEach((key, variable) -> {
             if (!secrets.contains(key) && !variable.shown().isEmpty()) {
                 notes.add(note(variable.source(), "has " + variable.shown() + ", which is " + variable.name()
-                        + " in secrets.env; " + describe(variable.places())));
+                        + " in secrets.env; " + describe(variable.places())).withBrief(step(variable)));
             }
         });
         return notes;
     }
 
     private String describe(Map<String, String> places) {
-        String found = places.entrySet().stream().map(one -> one.getKey() + ", " + one.getValue())
-                .collect(Collectors.joining(" and "));
         if (places.isEmpty()) {
             return "no file that was read has its value, so fill it in";
         }
-        return places.size() == 1 && PLAIN.matcher(places.keySet().iterator().next()).matches()
-                ? "it is filled in with " + found + ". Set it for each environment" + unread(false)
-                : "fill it in. It was " + found + unread(false);
+        return isFilledIn(places) ? "it is filled in with " + found(places) + ". Set it for each environment"
+                + unread(false) : "fill it in. It was " + found(places) + unread(false);
+    }
+
+    /** Variables whose values come from one place get the same words, so that the report can join them. */
+    private static String step(Kept variable) {
+        Map<String, String> places = variable.places();
+        if (!isFilledIn(places)) {
+            return "fill in variable " + variable.name() + " in secrets.env"
+                    + (places.isEmpty() ? "" : "; it was " + found(places));
+        }
+        Map.Entry<String, String> only = places.entrySet().iterator().next();
+        return "check variable " + variable.name() + "=" + only.getKey() + " in secrets.env, " + only.getValue();
+    }
+
+    private static boolean isFilledIn(Map<String, String> places) {
+        return places.size() == 1 && PLAIN.matcher(places.keySet().iterator().next()).matches();
+    }
+
+    private static String found(Map<String, String> places) {
+        return places.entrySet().stream().map(one -> one.getKey() + ", " + one.getValue())
+                .collect(Collectors.joining(" and "));
     }
 
     private String unread(boolean fixed) {

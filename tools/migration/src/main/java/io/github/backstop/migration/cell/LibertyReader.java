@@ -168,13 +168,24 @@ final class LibertyReader {
         Map<String, String> values = new LinkedHashMap<>();
         copy("", element, values);
         values.keySet().removeIf(name -> name.matches("(?i)id|jndiName"));
-        element.children.stream().filter(this::isProperties).forEach(properties -> copy("", properties, values));
+        for (XmlElement properties : element.children.stream().filter(this::isProperties).toList()) {
+            Map<String, String> ofAdapter = new LinkedHashMap<>();
+            copy("", properties, ofAdapter);
+            rename(ofAdapter, "transactionSupport", "properties.transactionSupport"); // Liberty ignores it there
+            values.putAll(ofAdapter);
+        }
         element.children.stream().filter(child -> !isProperties(child)
                 && !child.name().matches("connectionManager|(containerA|a)uthData"))
                 .forEach(child -> copy(child.name() + ".", child, values));
         Stream.of("authData", "containerAuthData").forEach(name -> nested(element, name, "authData", values)
                 .ifPresent(data -> {
-                    values.put("userName", value("user", data));
+                    String user = value("user", data);
+                    String other = values.put("userName", user);
+                    if (other != null && !other.isEmpty() && !other.equals(user)) {
+                        server.note(element.source(), "gives " + jndiName(element) + " both userName=" + other
+                                + " and the " + name + " of " + user + ", but the new factory has one user; give "
+                                + user + " the same authorities");
+                    }
                     String password = value("password", data);
                     values.put("password", password.equals(Resource.HIDDEN) && !data.get("id").isEmpty()
                             ? config.variables.newSecret(data.get("id"), data.source()) : password);

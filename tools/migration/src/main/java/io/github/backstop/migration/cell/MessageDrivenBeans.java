@@ -65,6 +65,9 @@ final class MessageDrivenBeans {
         type.activation().forEach(bean::put);
         bean.mappedName = type.mappedName();
         bean.adapter = type.adapter();
+        if (type.beanManaged()) {
+            bean.transactionType = "Bean";
+        }
         if (origin == Origin.Type.ARCHIVE) {
             olderAnnotations(type.jboss(), bean);
         }
@@ -113,7 +116,7 @@ final class MessageDrivenBeans {
             }
         });
         standard.keySet().removeAll(otherListeners);
-        ofServers.putAll(new ServerDescriptors(references, standard.keySet(), otherListeners, changes)
+        ofServers.putAll(new ServerDescriptors(references, standard, otherListeners, changes)
                 .read(files, origin));
         ofServers.forEach((name, all) -> standard.putIfAbsent(name, new BeanActivation(all.get(0).source)));
     }

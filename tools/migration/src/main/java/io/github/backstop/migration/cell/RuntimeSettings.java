@@ -42,9 +42,11 @@ final class RuntimeSettings {
         boolean limited = limit > 0 && (seconds == 0 || seconds > limit);
         timeout = OptionalInt.of(limited ? limit : seconds);
         if (limited || value.isEmpty()) {
-            notes.add(new Origin.Note(at.file(), at.line(), "has a transaction timeout of " + timeout.getAsInt()
-                    + " s, which is " + (limited ? "its maximum transaction timeout" : whose) + "; a new server of "
-                    + "another kind gets that for all its applications", Origin.Subject.TIMEOUT));
+            String which = "transaction timeout of " + timeout.getAsInt() + " s";
+            String reason = limited ? "its maximum transaction timeout" : whose;
+            notes.add(new Origin.Note(at.file(), at.line(), "has a " + which + ", which is " + reason + "; a new "
+                    + "server of another kind gets that for all its applications", Origin.Subject.TIMEOUT)
+                    .withBrief("the " + which + " is " + reason));
         }
     }
 

@@ -16,10 +16,12 @@ final class ServerDescriptors {
     /** Each server prefers its newer file. */
     private static final List<String> ALL = List.of("payara-ejb-jar.xml", "glassfish-ejb-jar.xml", "sun-ejb-jar.xml",
             "jboss-ejb3.xml", "jboss.xml", "payara-web.xml", "glassfish-web.xml", "sun-web.xml", "jboss-web.xml");
+    private static final Map<String, String> DEFAULTS = Map.of("acknowledge-mode", "Auto-acknowledge",
+            "res-auth", "Container", "res-sharing-scope", "Shareable", "cmt-timeout-in-seconds", "0");
 
     private final Map<String, List<BeanActivation>> activations = new TreeMap<>();
     private final ReferenceReader references;
-    private final Set<String> beans;
+    private final Map<String, BeanActivation> beans;
     private final Set<String> otherListeners;
     private final List<Change> changes;
 
@@ -29,7 +31,8 @@ final class ServerDescriptors {
      * @param beans   the JMS listeners that its annotations and its standard descriptor declare
      * @param changes gets what is not carried over
      */
-    ServerDescriptors(ReferenceReader references, Set<String> beans, Set<String> otherListeners, List<Change> changes) {
+    ServerDescriptors(ReferenceReader references, Map<String, BeanActivation> beans, Set<String> otherListeners,
+                      List<Change> changes) {
         this.references = references;
         this.beans = beans;
         this.otherListeners = otherListeners;
@@ -72,18 +75,19 @@ final class ServerDescriptors {
             references.serverBindings(name, bean);
             boolean listens = bean.name().equals("message-driven") || bean.descendants("activation-config").findAny()
                     .isPresent();
-            if (listens && !beans.contains(name) && !otherListeners.contains(name)) {
+            if (listens && !beans.containsKey(name) && !otherListeners.contains(name)) {
                 changes.add(new Change(bean.source().file(), name.equals("*")
                         ? "configures all beans with *, which is not carried over; name each bean, and migrate again"
                         : "configures bean " + name + ", which neither an annotation nor ejb-jar.xml declares; "
                                 + "declare it there, or remove the entry").whenCalled());
             }
-            if (beans.contains(name) || (declares && listens && !otherListeners.contains(name) && !name.equals("*"))) {
+            boolean declaredHere = declares && listens && !otherListeners.contains(name) && !name.equals("*");
+            if (beans.containsKey(name) || declaredHere) {
                 own.computeIfAbsent(name, key -> new BeanActivation(bean.source())).read(bean);
-                changes.addAll(KnownElements.SERVER_BEAN.check(bean, "bean " + name));
+                changes.addAll(KnownElements.SERVER_BEAN.check(bean, "bean " + name, one -> changesNothing(one, name)));
             }
         }
-        beans.forEach(name -> own.putIfAbsent(name, new BeanActivation(root.source())));
+        beans.keySet().forEach(name -> own.putIfAbsent(name, new BeanActivation(root.source())));
         below(root, "assembly-descriptor").forEach(setting -> assembly(setting, own));
         if (!own.isEmpty()) {
             Set<XmlElement> ofBeans = Stream.of("enterprise-beans", "assembly-descriptor")
@@ -103,10 +107,23 @@ final class ServerDescriptors {
             if (setting.name().equals("resource-adapter-binding")) {
                 concerned.stream().filter(bean -> bean.adapter.isEmpty() || !named.equals("*"))
                         .forEach(bean -> bean.adapter = setting.textOf("resource-adapter-name"));
-            } else if (!concerned.isEmpty()) {
+            } else if (!concerned.isEmpty() && !isDefaultDelivery(setting)) {
                 changes.add(KnownElements.notCarriedOver(setting, setting.name(), "bean " + named));
             }
         }
+    }
+
+    private boolean changesNothing(XmlElement setting, String bean) {
+        if (setting.name().equals("transaction-type")) {
+            return setting.text().equals(beans.getOrDefault(bean, new BeanActivation(setting.source()))
+                    .transactionType);
+        }
+        return setting.text().equals(DEFAULTS.get(setting.name()));
+    }
+
+    private static boolean isDefaultDelivery(XmlElement setting) {
+        return setting.name().equals("delivery") && setting.textOf("active").equals("true")
+                && setting.children.stream().allMatch(child -> child.name().matches("ejb-name|active"));
     }
 
     private static List<XmlElement> below(XmlElement root, String parent) {

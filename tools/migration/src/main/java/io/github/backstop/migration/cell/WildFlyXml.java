@@ -10,8 +10,15 @@ import java.util.stream.Stream;
 /** Reads standalone.xml, domain.xml or a fragment of one into the management model. */
 final class WildFlyXml {
     /** The model's names for elements that the XML spells otherwise. */
-    private static final Map<String, String> ATTRIBUTES = Map.of("user-name", "recovery-username",
-            "password", "recovery-password");
+    private static final Map<String, String> ATTRIBUTES = Map.of("recovery-user-name", "recovery-username",
+            "application", "security-application", "id", "module");
+    /** What the model puts before the names within these elements, which would otherwise hide the factory's own. */
+    private static final Map<String, String> PREFIXES = Map.of("recover-credential", "recovery-",
+            "recover-plugin", "recovery-plugin-", "incrementer", "capacity-incrementer-",
+            "decrementer", "capacity-decrementer-");
+    /** These mean true when they are empty. */
+    private static final Set<String> MARKERS = Set.of("application", "interleaving", "no-tx-separate-pools",
+            "elytron-enabled");
 
     private final WildFlyModel model = new WildFlyModel(false);
 
@@ -73,18 +80,27 @@ final class WildFlyXml {
                 model.put(WildFlyModel.address(address, "config-properties", child.get("name")),
                         Map.of("value", child.text()), child.source());
             } else if (!child.name().matches("connection-definitions|admin-objects")) {
-                flatten(child, attributes);
+                flatten("", child, attributes);
             }
         }
     }
 
-    private static void flatten(XmlElement element, Map<String, String> attributes) {
-        element.attributes.forEach((name, value) -> attributes.put(
-                element.name().equals("module") && name.equals("id") ? "module" : ATTRIBUTES.getOrDefault(name, name),
-                        value));
-        if (element.children.isEmpty() && !element.text().isEmpty()) {
-            attributes.put(ATTRIBUTES.getOrDefault(element.name(), element.name()), element.text());
+    private static void flatten(String outer, XmlElement element, Map<String, String> attributes) {
+        if (element.name().equals("config-property")) {
+            attributes.put(outer + element.get("name"), element.text());
+            return;
         }
-        element.children.forEach(child -> flatten(child, attributes));
+        String prefix = PREFIXES.getOrDefault(element.name(), outer);
+        element.attributes.forEach((name, value) -> attributes.put(inModel(prefix + name), value));
+        if (element.children.isEmpty() && !element.text().isEmpty()) {
+            attributes.put(inModel(prefix + element.name()), element.text());
+        } else if (MARKERS.contains(element.name())) {
+            attributes.put(inModel(prefix + element.name()), "true");
+        }
+        element.children.forEach(child -> flatten(prefix, child, attributes));
+    }
+
+    private static String inModel(String name) {
+        return ATTRIBUTES.getOrDefault(name, name);
     }
 }

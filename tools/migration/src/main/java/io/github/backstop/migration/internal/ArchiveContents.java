@@ -63,6 +63,7 @@ public final class ArchiveContents {
     private final ClientModules clientModules = new ClientModules();
     private final SkippedBeans skippedBeans = new SkippedBeans();
     private final Libraries libraries = new Libraries();
+    private final OwnJson ownJson = new OwnJson();
     private final DeclaredClasses declared = new DeclaredClasses();
     private final List<PersistenceUnit> persistenceUnits = new ArrayList<>();
     private final List<Repair> repairs = new ArrayList<>();
@@ -101,6 +102,7 @@ public final class ArchiveContents {
      */
     public void entry(Path archive, String prefix, String entry) {
         libraries.entry(prefix, entry);
+        ownJson.entry(archive, prefix, entry);
         unread.entry(archive, entry);
         if (ApiUsage.isMqClient(entry)) {
             mqClients.putIfAbsent(prefix, archive);
@@ -122,6 +124,7 @@ public final class ArchiveContents {
             sessionCommits.add(file, entry, bytes);
             factoryLookups.add(file, prefix, entry, bytes);
             strings.add(file, entry, bytes);
+            ownJson.add(prefix, entry, bytes);
             if (prefix.isEmpty() && entry.endsWith(".xml")) {
                 unread.addPossibleAlternative(entry, bytes);
             }
@@ -442,6 +445,10 @@ public final class ArchiveContents {
                 libraries.missing(servers).stream()).toList();
     }
 
+    public OwnJson ownJson() {
+        return ownJson;
+    }
+
     /** Returns the persistence units that do not bring their own provider. */
     public List<PersistenceUnit> unitsOnServersProvider() {
         return persistenceUnits.stream()
@@ -466,6 +473,9 @@ public final class ArchiveContents {
                     + "--target jakarta")));
         } else {
             all.addAll(jakartaChanges);
+            if (mqClients.isEmpty() || libraries.isUsed("org/json")) { // otherwise it came with IBM's client
+                all.addAll(ownJson.changes());
+            }
             all.addAll(apis.jakartaChanges());
         }
         return all;

@@ -93,7 +93,7 @@ public final class ClassFile {
                                String mappedName, String adapter, Map<String, String> activation,
                                List<Injection> injections, boolean signsOnToDatabase, List<Change> changes,
                                List<Change> jakartaChanges, String listener, List<String> wildFlyAnnotations,
-                               List<DestinationDefinition> destinations, JBossDeclarations jboss) {
+                               List<DestinationDefinition> destinations, JBossDeclarations jboss, boolean beanManaged) {
 
         public boolean isMessageDriven() {
             return beanType.equals("message-driven");
@@ -150,7 +150,9 @@ public final class ClassFile {
                         .orElse(""), activation, injections, signsOnToDatabase, changes, jakartaChanges,
                 listener.map(one -> className(one, "messageListenerInterface")).orElse(""), wildFlyAnnotations(),
                 DestinationAnnotations.read(shown, type),
-                JBossDeclarations.of(type.getAnnotationEntries(), wildFlyNames));
+                JBossDeclarations.of(type.getAnnotationEntries(), wildFlyNames),
+                find(type.getAnnotationEntries(), "ejb/TransactionManagement")
+                        .filter(one -> text(one, "value").equals("BEAN")).isPresent());
     }
 
     /** Returns those that say when, where and with how many instances a bean gets messages. */
@@ -196,7 +198,9 @@ public final class ClassFile {
                 Stream.of("ConnectionFactory", "AdministeredObject")
                         .flatMap(kind -> repeated(annotations, "resource/" + kind + "Definition"))
                         .filter(one -> DefinedResources.mayBeJms(text(one, "interfaceName"))))
-                .forEach(one -> changes.add(DefinedResources.notCarriedOver(shown, text(one, "name"))));
+                .forEach(one -> changes.add(DefinedResources.notCarriedOver(shown, text(one, "name"),
+                        DefinedResources.level("transactional=" + text(one, "transactional"),
+                                "transactionSupport=" + text(one, "transactionSupport")))));
     }
 
     /** Returns the annotations of a type, including those in its container annotation. */

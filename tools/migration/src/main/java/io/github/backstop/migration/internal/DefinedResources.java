@@ -29,9 +29,17 @@ public final class DefinedResources {
         return interfaceName.isEmpty() || interfaceName.contains(".jms.");
     }
 
-    static Change notCarriedOver(Path file, String name) {
+    /** @param level the setting that gives it another transaction level than XA, or an empty string */
+    static Change notCarriedOver(Path file, String name, String level) {
         return new Change(file, "defines a JMS resource of its own, " + name + ", which is not carried over; remove "
-                + "the definition, use a name of the server such as jms/name, and migrate again").whenCalled();
+                + "the definition, use a name of the server such as jms/name, and migrate again"
+                + (level.isEmpty() ? "" : ". It has " + level + ", so give the new pool that level")).whenCalled();
+    }
+
+    /** Takes the two settings that can state a definition's transaction level, each with its name. */
+    static String level(String... settings) {
+        return Stream.of(settings).filter(one -> one.matches(".*=(false|NoTransaction|LocalTransaction)")).findFirst()
+                .orElse("");
     }
 
     void add(ClassFile.Declarations type) {
@@ -49,7 +57,8 @@ public final class DefinedResources {
         for (Element one : XmlDocuments.descendants(descriptor, "(jms-)?connection-factory|administered-object")) {
             if (mayBeJms(text(one, "interface-name"))) {
                 reported.add(text(one, "name"));
-                changes.add(notCarriedOver(file, text(one, "name")));
+                changes.add(notCarriedOver(file, text(one, "name"), level("transactional=" + text(one, "transactional"),
+                        "transaction-support=" + text(one, "transaction-support"))));
             }
         }
     }

@@ -39,11 +39,23 @@ public record Origin(Type type, Namespace namespace, List<Note> notes, Set<Strin
         }
     }
 
-    /** A remark about a line of the input. */
-    public record Note(Path file, int line, String text, Subject subject) {
+    /**
+     * A remark about a line of the input.
+     *
+     * @param brief a whole sentence that stands for it in report.txt
+     */
+    public record Note(Path file, int line, String text, Subject subject, Optional<String> brief) {
+
+        public Note(Path file, int line, String text, Subject subject) {
+            this(file, line, text, subject, Optional.empty());
+        }
 
         public Note(Path file, int line, String text) {
             this(file, line, text, Subject.INPUT);
+        }
+
+        public Note withBrief(String sentence) {
+            return new Note(file, line, text, subject, Optional.of(sentence));
         }
     }
 

@@ -34,7 +34,7 @@ public final class PropertyNames {
             managed-bean-bnd managed-bean session message-driven interceptor jca-adapter listener-port resource-ref
             resource-env-ref message-destination message-destination-ref env-entry data-source authentication-alias
             custom-login-configuration default-auth property security-role virtual-host global-transaction
-            local-transaction
+            local-transaction transactionSupport
             """.strip().split("\\s+", -1))
             .collect(Collectors.toMap(name -> name.toLowerCase(Locale.ROOT), name -> name));
 

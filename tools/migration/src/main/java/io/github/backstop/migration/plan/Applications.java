@@ -51,9 +51,11 @@ final class Applications {
         List<String> own = module.files().stream().filter(file -> file.matches("(glassfish|payara|sun|jboss).*"))
                 .sorted().toList();
         if (!own.isEmpty() && !(references.isEmpty() && module.beans().isEmpty())) {
-            findings.add(Kind.APPLICATION, module.source(), subject + " already has " + own + ". The new descriptors "
-                    + "replace or hide them, and a replaced one stays in the copy as *.original. The ports and "
-                    + "references that report.txt lists are carried over; merge only other settings, such as roles");
+            String has = subject + " already has " + own;
+            findings.add(new Finding(Kind.APPLICATION, module.source(), has + ". The new descriptors replace or hide "
+                    + "them, and a replaced one stays in the copy as *.original. The ports and references that "
+                    + "report.txt lists are carried over; merge only other settings, such as roles",
+                    has + ", which the copy replaces; merge any settings besides ports and references"));
         }
         return new ModulePlan(module, references);
     }

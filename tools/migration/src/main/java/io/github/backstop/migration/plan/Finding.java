@@ -6,9 +6,14 @@ import io.github.backstop.migration.cell.Source;
 /**
  * What an administrator has to know: a setting without equivalent, or one that is wrong in the cell already.
  *
- * @param text subject first, then the remedy
+ * @param text  subject first, then the remedy
+ * @param brief what report.txt says, which is shorter where the finding is routine
  */
-public record Finding(Kind kind, Source source, String text) {
+public record Finding(Kind kind, Source source, String text, String brief) {
+
+    public Finding(Kind kind, Source source, String text) {
+        this(kind, source, text, text);
+    }
 
     /** With the ids of the report's lines. */
     public enum Kind {

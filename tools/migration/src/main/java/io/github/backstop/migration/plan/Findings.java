@@ -38,6 +38,10 @@ final class Findings {
         found.add(new Finding(kind, source, text));
     }
 
+    void add(Finding finding) {
+        found.add(finding);
+    }
+
     /** For the report alone: it needs no action. */
     void remark(String text) {
         remarks.add(text);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.migration.plan;
 
+import io.github.backstop.migration.internal.TransactionLevel;
 import java.util.Map;
 
 /**
@@ -11,13 +12,25 @@ import java.util.Map;
  * @param type       simple name of its interface, such as {@code QueueConnectionFactory}
  * @param secrets    further properties, whose values the user supplies
  * @param name       of the pool
+ * @param securityApplication whether WildFly is to keep apart the connections of the users that applications pass
  */
-public record PoolPlan(String jndiName, boolean xa, String maximum, Map<String, String> properties, String type,
-                       Map<String, Placeholder> secrets, String name) {
+public record PoolPlan(String jndiName, TransactionLevel transactions, String maximum, Map<String, String> properties,
+                       String type, Map<String, Placeholder> secrets, String name, boolean securityApplication) {
+
+    /** A factory with XA, or else with local transactions. */
+    public PoolPlan(String jndiName, boolean xa, String maximum, Map<String, String> properties, String type,
+                    Map<String, Placeholder> secrets, String name) {
+        this(jndiName, xa ? TransactionLevel.XA : TransactionLevel.LOCAL, maximum, properties, type, secrets, name,
+                false);
+    }
 
     /** A plain {@code ConnectionFactory} without secrets. */
     public PoolPlan(String jndiName, boolean xa, String maximum, Map<String, String> properties) {
         this(jndiName, xa, maximum, properties, "ConnectionFactory", Map.of(), nameOf(jndiName));
+    }
+
+    public boolean xa() {
+        return transactions == TransactionLevel.XA;
     }
 
     static String nameOf(String jndiName) {

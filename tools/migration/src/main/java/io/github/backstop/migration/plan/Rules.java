@@ -4,6 +4,7 @@ package io.github.backstop.migration.plan;
 import static io.github.backstop.migration.plan.Rule.carry;
 import static io.github.backstop.migration.plan.Rule.expect;
 
+import io.github.backstop.migration.internal.Origin;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -89,6 +90,38 @@ final class Rules {
             expect(pool + "stuckTime", "0"),
             expect(pool + "stuckThreshold", "0"))).toList();
 
+    /** In the spellings of both the XML and the command line. */
+    private static final List<Rule> WILDFLY_POOL = List.of(
+            expect("security-application", "false"),
+            expect("elytron-enabled", "false"),
+            expect("recovery-elytron-enabled", "false"),
+            expect("connectable", "false"),
+            expect("enlistment-trace", "false"),
+            expect("fair", "true"),
+            expect("connectionPool.pool-fair", "true"),
+            expect("connectionPool.pool-use-strict-min", "false"),
+            expect("flush-strategy", "FailingConnectionOnly"),
+            expect("interleaving", "false"),
+            expect("connectionPool.no-tx-separate-pools", "false"),
+            expect("connectionPool.no-tx-separate-pool", "false"),
+            expect("pad-xid", "false"),
+            expect("wrap-xa-resource", "true"),
+            expect("blocking-timeout-millis", "30000"),
+            expect("blocking-timeout-wait-millis", "30000"),
+            expect("idle-timeout-minutes", "30"),
+            expect("allocation-retry", "0"),
+            expect("background-validation", "false"),
+            expect("use-fast-fail", "false"));
+
+    private static final List<Rule> LIBERTY_POOL = List.of(
+            expect("connectionPool.minPoolSize", "0"),
+            expect("connectionPool.connectionTimeout", "30", "30s"),
+            expect("connectionPool.reapTime", "180", "180s", "3m"),
+            expect("connectionPool.maxIdleTime", "1800", "1800s", "30m"),
+            expect("connectionPool.agedTimeout", "-1"),
+            expect("connectionPool.purgePolicy", "EntirePool"),
+            expect("connectionPool.enableSharingForDirectLookups", "true"));
+
     static final List<Rule> DATA_SOURCE = List.of(
             expect("provider.xa", "false"),
             expect("provider.isolatedClassLoader", "false"),
@@ -166,6 +199,8 @@ final class Rules {
             expect("provider.startupRetryCount", "0"),
             expect("provider.startupRetryInterval", "30000"),
             expect("provider.logWriterEnabled", "true"),
+            expect("provider.supportMQExtensions", "false"),
+            expect("provider.timestampsEnabled", "true"),
             expect("provider.traceEnabled", "false"),
             expect("provider.traceLevel", "3"));
 
@@ -180,4 +215,13 @@ final class Rules {
             expect("threadPool.isGrowable", "false"));
 
     private Rules() { }
+
+    /** Returns the pool settings that need no finding, because they have the old server's defaults. */
+    static List<Rule> poolDefaults(Origin.Type origin) {
+        return switch (origin) {
+            case WILDFLY -> WILDFLY_POOL;
+            case LIBERTY -> LIBERTY_POOL;
+            case CELL, ARCHIVE -> POOLS;
+        };
+    }
 }

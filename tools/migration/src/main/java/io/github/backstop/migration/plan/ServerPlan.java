@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 /**
  * What one server of the cell becomes, and what does not fit.
  *
- * @param remarks attributes that are left behind because they have no effect on messaging in WebSphere either
+ * @param remarks what is left behind and needs no action
  */
 public record ServerPlan(ServerConfig server, List<PortPlan> ports, List<PoolPlan> pools, List<Finding> findings,
                          List<DestinationPlan> destinations, List<ApplicationPlan> applications, List<String> remarks,

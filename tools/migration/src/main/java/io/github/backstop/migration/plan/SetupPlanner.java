@@ -37,12 +37,13 @@ final class SetupPlanner {
 
     void reportNotes() {
         Stream.concat(origin.notes().stream(), origin.runtime(server.path()).notes().stream()).forEach(note ->
-                findings.add(switch (note.subject()) {
+                findings.add(new Finding(switch (note.subject()) {
                     case INPUT -> Finding.Kind.INPUT;
                     case VARIABLE -> Finding.Kind.INPUT_VARIABLE;
                     case TIMEOUT -> Finding.Kind.TIMEOUT;
                     case SERVER_SETTING -> Finding.Kind.SERVER_SETTING;
-                }, new Source(note.file(), note.line()), "the input " + note.text()));
+                }, new Source(note.file(), note.line()), "the input " + note.text(),
+                        note.brief().orElse("the input " + note.text()))));
     }
 
     /** Returns the port with the profile, if that was asked for. */

@@ -76,7 +76,7 @@ public final class AsadminCommands {
     private static List<String> pool(PoolPlan pool, Dialect dialect) {
         List<String> words = new ArrayList<>(List.of("create-connector-connection-pool", "--raname", ADAPTER,
                 "--connectiondefinition", "jakarta.jms." + pool.type(), "--transactionsupport",
-                pool.xa() ? "XATransaction" : "LocalTransaction"));
+                pool.transactions().toString()));
         if (!pool.maximum().isEmpty()) {
             words.addAll(List.of("--maxpoolsize", pool.maximum()));
             if (Integer.parseInt(pool.maximum()) < 8) {

@@ -40,6 +40,7 @@ final class BeanDescriptors {
     private final Dialect wildFly;
     private final List<String> webAliases = new ArrayList<>();
     private boolean hasPayaraDescriptor;
+    private boolean ownClassesFirst;
 
     BeanDescriptors(ServerPlan plan) {
         namespace = plan.namespace();
@@ -47,7 +48,9 @@ final class BeanDescriptors {
         wildFly = new Dialect(TargetServer.WILDFLY, plan);
     }
 
-    void add(ApplicationPlan.ModulePlan module) {
+    /** @param ownClassesFirst whether Payara's web descriptor, which is replaced, turned delegation off */
+    void add(ApplicationPlan.ModulePlan module, boolean ownClassesFirst) {
+        this.ownClassesFirst = ownClassesFirst;
         module.references().forEach(this::add);
         addAliases(module.module());
         hasPayaraDescriptor = module.module().files().contains("payara-ejb-jar.xml");
@@ -106,11 +109,9 @@ final class BeanDescriptors {
             files.put("jboss-ejb3.xml", wildFly());
         }
         if (!webReferences.isEmpty() || !webAliases.isEmpty()) {
-            files.put("glassfish-web.xml",
-                    references(new XmlWriter().open("glassfish-web-app"), webReferences, payara).finish());
+            files.put("glassfish-web.xml", payaraWeb("glassfish-web-app"));
             // Payara 7 calls the other name deprecated, and reads this one first
-            files.put("payara-web.xml",
-                    references(new XmlWriter().open("payara-web-app"), webReferences, payara).finish());
+            files.put("payara-web.xml", payaraWeb("payara-web-app"));
             files.put("jboss-web.xml",
                     references(new XmlWriter().open("jboss-web"), withAliases(webReferences, webAliases),
                             wildFly).finish());
@@ -130,6 +131,14 @@ final class BeanDescriptors {
                 .map(name -> new BoundReference(new Reference("", "", Reference.Type.RESOURCE_ENV, name, false, name,
                         "",
                         null), name, ApplicationPlan.Target.OTHER))).toList();
+    }
+
+    private String payaraWeb(String root) {
+        XmlWriter xml = references(new XmlWriter().open(root), webReferences, payara);
+        if (ownClassesFirst) {
+            xml.empty("class-loader", Map.of("delegate", "false"));
+        }
+        return xml.finish();
     }
 
     private String payara(String root) {

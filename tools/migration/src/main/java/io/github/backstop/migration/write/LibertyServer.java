@@ -57,8 +57,13 @@ final class LibertyServer {
         for (PoolPlan pool : plan.pools()) {
             xml.empty("connectionManager", pool.maximum().isEmpty() ? Map.of("id", pool.name())
                     : sorted(Map.of("id", pool.name(), "maxPoolSize", pool.maximum())));
-            element("jms" + pool.type(), ids.getOrDefault(pool.jndiName(), pool.jndiName()),
-                    Map.of("jndiName", pool.jndiName(), "connectionManagerRef", pool.name()), dialect.properties(pool));
+            Map<String, String> attributes = sorted(Map.of("jndiName", pool.jndiName(),
+                    "connectionManagerRef", pool.name()));
+            if (!pool.xa()) {
+                attributes.put("transactionSupport", pool.transactions().toString());
+            }
+            element("jms" + pool.type(), ids.getOrDefault(pool.jndiName(), pool.jndiName()), attributes,
+                    dialect.properties(pool));
         }
         for (DestinationPlan destination : plan.destinations()) {
             boolean castable = ServerSettings.castsDestinations(plan);

@@ -129,7 +129,9 @@ public final class Output {
         Map<String, Map<String, String>> modules = new TreeMap<>();
         for (ApplicationPlan.ModulePlan module : application.modules()) {
             BeanDescriptors own = beans.computeIfAbsent(module.module().path(), path -> new BeanDescriptors(plan));
-            own.add(module);
+            boolean alone = application.archive().filter(Archive::isModule).isPresent();
+            own.add(module, application.contents().ownJson().prefersOwnClasses(alone ? ""
+                    : module.module().path() + "/"));
             modules.put(module.module().path(), new LibertyBindings(module, own).files());
         }
         beans.forEach((path, own) -> modules.computeIfAbsent(path, key -> new TreeMap<>()).putAll(own.files()));

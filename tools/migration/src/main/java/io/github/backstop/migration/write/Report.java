@@ -6,8 +6,11 @@ import io.github.backstop.migration.plan.ApplicationPlan;
 import io.github.backstop.migration.plan.Placeholder;
 import io.github.backstop.migration.plan.ServerPlan;
 import io.github.backstop.migration.write.internal.Advice;
+import io.github.backstop.migration.write.internal.VerdictLines;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -21,9 +24,10 @@ final class Report {
         lines.add("Server " + plan.server().path() + ": " + Counts.ports(plan) + ", "
                 + Counts.of(plan.pools().size(), "connection factory", "connection factories") + ", "
                 + Counts.of(plan.findings().size(), "finding", "findings"));
-        lines.addAll(Advice.opening(plan));
-        plan.findings().forEach(finding -> lines.add(finding.line()));
+        VerdictLines verdicts = new VerdictLines(plan);
+        lines.addAll(verdicts.lines());
         lines.addAll(Advice.lines(plan));
+        lines.addAll(verdicts.otherFindings());
         lines.addAll(List.of("", "Carried over"));
         plan.ports().forEach(port -> lines.add("port " + port.name() + ": " + port.administered(name -> name) + " "
                 + port.activation() + " beans " + port.beans().stream().map(BeanBinding::bean).toList()));
@@ -33,23 +37,33 @@ final class Report {
                 + (one.variables().isEmpty() ? "" : ", and from secrets.env " + one.variables().keySet())));
         plan.dataSources().forEach(one -> lines.add("DataSource " + one.jndiName() + ": " + one.className() + " "
                 + one.properties() + (one.isolation().isEmpty() ? "" : " " + one.isolation())));
-        new TreeMap<>(plan.setup().timeouts()).forEach((server, seconds) -> lines.add("transaction timeout on " + server
-                + ": " + (seconds == 0 ? "none" : seconds + " s")));
+        Map<Integer, List<String>> timeouts = new LinkedHashMap<>();
+        new TreeMap<>(plan.setup().timeouts()).forEach((server, seconds) ->
+                timeouts.computeIfAbsent(seconds, key -> new ArrayList<>()).add(server.toString()));
+        timeouts.forEach((seconds, servers) -> lines.add("transaction timeout on " + String.join(", ", servers) + ": "
+                + (seconds == 0 ? "none" : seconds + " s")));
         plan.setup().runtime().properties().forEach((name, value) -> lines.add("JVM property " + name + ": " + value));
         plan.setup().runtime().names().forEach((name, value) -> lines.add("name binding " + name + ": " + value));
         for (ApplicationPlan application : plan.applications()) {
             lines.add("application " + application.name() + ": " + (application.archive().isPresent()
                     ? "converted to apps/" + application.fileName()
                     : "descriptors only, because the cell has no archive; pass it with --ear"));
-            application.modules().forEach(module -> module.references().forEach(bound -> lines.add("  "
-                    + module.module().path() + " " + bound.reference().bean() + ": " + bound.reference().name()
-                    + " -> " + bound.jndiName())));
+            application.modules().forEach(module -> lines.addAll(references(module)));
         }
         if (!plan.remarks().isEmpty()) {
             lines.addAll(List.of("", "Left behind"));
             lines.addAll(plan.remarks());
         }
         return lines.stream().map(line -> Quoting.line(line) + "\n").collect(Collectors.joining());
+    }
+
+    /** Returns one line for each bean, and one for a web module's own references. */
+    private static List<String> references(ApplicationPlan.ModulePlan module) {
+        Map<String, String> byBean = new LinkedHashMap<>();
+        module.references().forEach(bound -> byBean.merge(bound.reference().bean(),
+                bound.reference().name() + " -> " + bound.jndiName(), (earlier, next) -> earlier + ", " + next));
+        return byBean.entrySet().stream()
+                .map(bean -> "  " + module.module().path() + " " + bean.getKey() + ": " + bean.getValue()).toList();
     }
 
     /** Returns the entries that the existing file lacks, so that a second run keeps what the user has filled in. */

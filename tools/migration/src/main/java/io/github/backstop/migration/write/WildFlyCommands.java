@@ -4,17 +4,23 @@ package io.github.backstop.migration.write;
 import io.github.backstop.migration.internal.Namespace;
 import io.github.backstop.migration.internal.ServerSetup;
 import io.github.backstop.migration.internal.TargetServer;
+import io.github.backstop.migration.internal.TransactionLevel;
 import io.github.backstop.migration.plan.DestinationPlan;
 import io.github.backstop.migration.plan.PoolPlan;
 import io.github.backstop.migration.plan.PortPlan;
 import io.github.backstop.migration.plan.ServerPlan;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** The plan for WildFly's command line, to be run once backstop.rar is deployed. */
 final class WildFlyCommands {
     private static final String ADAPTER = "/subsystem=resource-adapters/resource-adapter=backstop";
+    /** WildFly has one transaction level for each adapter, and recovers only the ports of one with XA. */
+    private static final Map<TransactionLevel, String> ADAPTERS = Map.of(TransactionLevel.XA, ADAPTER,
+            TransactionLevel.LOCAL, ADAPTER + "-local", TransactionLevel.NONE, ADAPTER + "-no-transaction");
 
     private final StringBuilder script = new StringBuilder();
     private final Set<String> objectNames = new HashSet<>();
@@ -38,7 +44,10 @@ final class WildFlyCommands {
         script.append("if (outcome != success) of " + readiness + ":read-resource\n" + readiness + ":add(value="
                 + ServerSettings.READINESS + ")\nend-if\nbatch\n");
         serverSettings(plan.setup());
-        line(":add(archive=backstop.rar, transaction-support=XATransaction)");
+        List<TransactionLevel> levels = Stream.concat(Stream.of(TransactionLevel.XA),
+                plan.pools().stream().map(PoolPlan::transactions)).distinct().toList();
+        levels.forEach(level -> line(ADAPTERS.get(level) + ":add(archive=backstop.rar, transaction-support=" + level
+                + ")"));
         plan.pools().forEach(this::pool);
         for (PortPlan port : plan.ports()) {
             adminObject(port.name(), "ListenerPortSettings", port.jndiName(), dialect.properties(port));
@@ -49,7 +58,7 @@ final class WildFlyCommands {
                     destination.jndiName(), dialect.properties(destination, castable));
         }
         script.append("run-batch\n");
-        line(":activate");
+        levels.forEach(level -> line(ADAPTERS.get(level) + ":activate"));
         ServerDataSources.of(plan, TargetServer.WILDFLY).stream()
                 .map(dataSource -> WildFlyDataSources.script(dataSource, dialect))
                 .forEach(script::append);
@@ -67,21 +76,25 @@ final class WildFlyCommands {
 
     private void pool(PoolPlan pool) {
         Map<String, String> properties = dialect.properties(pool);
-        String at = "/connection-definitions=" + Quoting.cli(pool.name());
-        // WildFly recovers no transactions of a pool that has no recovery user
-        String recovery = ", recovery-username="
-                + Quoting.cli(properties.getOrDefault("userName", "${env.MQ_RECOVERY_USER:backstop}"))
-                + ", recovery-password="
-                + Quoting.cli(properties.getOrDefault("password", "${env.MQ_RECOVERY_PASSWORD:none}"));
-        if (!properties.containsKey("password")) {
+        String at = ADAPTERS.get(pool.transactions()) + "/connection-definitions=" + Quoting.cli(pool.name());
+        if (pool.xa() && !properties.containsKey("password")) {
             script.append("# If the queue manager checks passwords, set MQ_RECOVERY_USER and MQ_RECOVERY_PASSWORD.\n");
         }
         // With use-ccm, a bean-managed transaction takes over the sessions that are open.
         line(at + ":add(class-name=io.github.backstop.ra.outbound.BackstopManaged" + pool.type() + ", jndi-name="
                 + jndi(pool.jndiName()) + ", enabled=true"
-                + (pool.maximum().isEmpty() ? "" : ", max-pool-size=" + pool.maximum()) + recovery
-                + ", use-ccm=false)");
+                + (pool.maximum().isEmpty() ? "" : ", max-pool-size=" + pool.maximum())
+                + (pool.securityApplication() ? ", security-application=true" : "")
+                + (pool.xa() ? recovery(properties) : "") + ", use-ccm=false)");
         properties(at, properties);
+    }
+
+    /** WildFly recovers no transactions of a pool that has no recovery user. */
+    private static String recovery(Map<String, String> properties) {
+        return ", recovery-username="
+                + Quoting.cli(properties.getOrDefault("userName", "${env.MQ_RECOVERY_USER:backstop}"))
+                + ", recovery-password="
+                + Quoting.cli(properties.getOrDefault("password", "${env.MQ_RECOVERY_PASSWORD:none}"));
     }
 
     /** The command line expands variables in an address, so the name there has plain characters only. */
@@ -90,7 +103,7 @@ final class WildFlyCommands {
         while (!objectNames.add(plain)) {
             plain += "_" + objectNames.size();
         }
-        String at = "/admin-objects=" + Quoting.cli(plain);
+        String at = ADAPTER + "/admin-objects=" + Quoting.cli(plain);
         line(at + ":add(class-name=io.github.backstop.ra." + className + ", jndi-name=" + jndi(jndiName) + ")");
         properties(at, properties);
     }
@@ -105,6 +118,6 @@ final class WildFlyCommands {
     }
 
     private void line(String operation) {
-        script.append(ADAPTER).append(operation).append('\n');
+        script.append(operation).append('\n');
     }
 }
