@@ -21,9 +21,6 @@ import java.util.function.Predicate;
  * @param concerns which messages; it is asked with their first {@value OperatorQueue#HEAD} bytes
  */
 record QueueView(MQQueueManager manager, String queue, Predicate<PoisonedMessage> concerns) {
-    /** Bytes beside the body: more headers than anybody reads. */
-    private static final int MOST_HEADERS = 65_536;
-
     static QueueView of(MQQueueManager manager, String queue) {
         return new QueueView(manager, queue, message -> true);
     }
@@ -60,7 +57,7 @@ record QueueView(MQQueueManager manager, String queue, Predicate<PoisonedMessage
 
     /** Leaves the cursor on the message; empty if it is not there, or somebody works on it. */
     Optional<MQMessage> find(OperatorQueue open, MessageName name, int longestBody) throws MQException {
-        return open.find(name, MOST_HEADERS + longestBody, this::shows);
+        return open.find(name, OperatorQueue.MOST_HEADERS + longestBody, this::shows);
     }
 
     private boolean shows(MQMessage message) {

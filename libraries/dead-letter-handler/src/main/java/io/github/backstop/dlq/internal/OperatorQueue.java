@@ -5,6 +5,7 @@ import com.ibm.mq.MQException;
 import com.ibm.mq.MQMessage;
 import com.ibm.mq.MQQueueManager;
 import io.github.backstop.dlq.move.AmbiguousMessageException;
+import io.github.backstop.dlq.move.MessageCopies;
 import io.github.backstop.dlq.move.MessageName;
 import io.github.backstop.dlq.move.MoveResult;
 import io.github.backstop.dlq.move.Mover;
@@ -26,6 +27,8 @@ import java.util.stream.IntStream;
 public final class OperatorQueue implements AutoCloseable {
     /** Bytes: enough for an MQDLH and the MQRFH2 of most messages. */
     public static final int HEAD = 4096;
+    /** Bytes: more headers than anybody reads. */
+    public static final int MOST_HEADERS = 65_536;
 
     /** A message's start, and the shortest id that tells it from the others in its list. */
     public record Listed(String id, MQMessage message) { }
@@ -54,7 +57,7 @@ public final class OperatorQueue implements AutoCloseable {
                     break;
                 }
                 if (wanted.test(next.get())) {
-                    found.add(next.get());
+                    found.add(queue.withHeaders(next.get()));
                     names.add(queue.currentName());
                 }
             }
@@ -118,6 +121,15 @@ public final class OperatorQueue implements AutoCloseable {
 
     public MessageName currentName() {
         return cursor.currentName();
+    }
+
+    /** Returns the message last seen, with more of it if its start ends within a header. */
+    public MQMessage withHeaders(MQMessage start) throws MQException {
+        byte[] data = MessageCopies.data(start);
+        if (data.length >= start.getTotalMessageLength() || !MessageCopies.headers(start, data).isDamaged()) {
+            return start;
+        }
+        return reread(MOST_HEADERS).orElse(start);
     }
 
     /** Reads more of the message; empty if it has gone. */
