@@ -40,7 +40,8 @@
               <td class="fill">
                 <a class="cause" href="${members.href()}">${group.cause().title()}</a>
                 @template.failure.variant(group.cause().title(), group.cause().variant().codes(),
-                    group.cause().variant().holdsOtherTexts(), group.example(), group.cause().frame())
+                    group.count(), group.cause().variant().holdsOtherTexts(), group.cause().variant().pattern(),
+                    group.example(), group.cause().frame())
                 @template.failure.expiry("The first expires at", group.firstExpiry())
                 <p class="quiet">${group.cause().isKnown() ? group.cause().advice()
                     : "The journal has no failure for these messages."}</p>

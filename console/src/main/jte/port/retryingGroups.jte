@@ -16,7 +16,8 @@
       <td class="fill">
         <a class="cause" href="${page.visit().link().at("port").with("cause", group.id()).href()}#retrying"
            ><bdi>${group.title()}</bdi></a>
-        @template.failure.variant(group.title(), group.codes(), group.mixed(), group.example(), group.frame())
+        @template.failure.variant(group.title(), group.codes(), group.count(), group.mixed(), group.pattern(),
+            group.example(), group.frame())
       </td>
       @if(list.clocksRun())
         <td class="tight" data-label="Earliest move">

@@ -27,9 +27,9 @@ class FailedMessageApiTest {
 
         assertThat(http.body).hasToString("""
                 id  count  newest                ports   cause                                       variant  \
-                firstExpiry
+                firstExpiry           example
                 g1  3000   2026-01-02T03:04:05Z  orders  shop.NoStock at shop.Work.on(Work.java:11)  -        \
-                2026-01-02T03:04:05Z
+                2026-01-02T03:04:05Z  sold out
                 """);
         assertThat(http.answered).containsEntry(ProgressHeaders.NOTICE, "Cannot read OTHER.");
     }

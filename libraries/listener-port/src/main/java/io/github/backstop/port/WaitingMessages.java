@@ -49,9 +49,17 @@ public final class WaitingMessages {
      * @param codes   such as {@code SQL state 23502}; empty if there are none
      * @param mixed   whether it holds the various texts that are left when there are too many groups
      * @param example the exception of the one that failed first
+     * @param pattern what their texts have in common, with an asterisk for each value
      */
     public record Group(String id, long count, Instant firstMove, String title, String frame, String codes,
-            boolean mixed, String example) { }
+            boolean mixed, String example, String pattern) {
+
+        /** As up to 0.12.0. */
+        public Group(String id, long count, Instant firstMove, String title, String frame, String codes,
+                boolean mixed, String example) {
+            this(id, count, firstMove, title, frame, codes, mixed, example, "");
+        }
+    }
 
     private final GuardedState guarded;
     private final PortOutages outages;
@@ -85,7 +93,8 @@ public final class WaitingMessages {
         List<Group> groups = new ArrayList<>();
         byCause().forEach((cause, members) -> groups.add(new Group(cause.variantId(), members.size(),
                 members.stream().map(movesAt).min(Instant::compareTo).orElseThrow(), cause.title(), cause.frame(),
-                cause.variant().codes(), cause.variant().holdsOtherTexts(), members.get(0).cause())));
+                cause.variant().codes(), cause.variant().holdsOtherTexts(), members.get(0).cause(),
+                cause.variant().pattern())));
         groups.sort(Comparator.comparingLong(Group::count).reversed());
         return groups;
     }

@@ -4,6 +4,7 @@ package io.github.backstop.console.api.http;
 import io.github.backstop.console.api.model.JobList;
 import io.github.backstop.console.api.model.JournalPage;
 import io.github.backstop.console.api.model.RedriveStatus;
+import io.github.backstop.console.api.model.Waiting;
 import io.github.backstop.console.check.CheckReport;
 import io.github.backstop.console.failures.FailureGroups;
 import io.github.backstop.console.failures.Freshness;
@@ -58,6 +59,9 @@ public final class ProgressHeaders {
                 headers.add(NOTICE, notice("Some groups hold different errors. To list each: --split"));
             }
             warn(groups.freshness(), headers);
+        } else if (answer instanceof Waiting waiting && waiting.waitingGroups().stream().anyMatch(group -> Format
+                .textsMayDiffer(group.count(), group.pattern(), Format.besideClass(group.title(), group.example())))) {
+            headers.add(NOTICE, notice("A group's cause is one example. Its texts agree only in the pattern."));
         } else if (answer instanceof CheckReport report) {
             headers.add(CHECK, report.passed() ? "passed" : "failed");
         } else if (answer instanceof MessagePage page) {

@@ -12,6 +12,7 @@ import io.github.backstop.console.failures.JobState;
 import io.github.backstop.console.failures.MessagePage;
 import io.github.backstop.fleet.internal.journal.JournalEntry;
 import io.github.backstop.fleet.internal.ports.WaitingMessage;
+import io.github.backstop.port.internal.cause.CauseLine;
 import io.github.backstop.port.internal.cause.Variant;
 import java.time.Instant;
 import java.util.List;
@@ -23,12 +24,12 @@ import java.util.function.Function;
 final class TextViews {
 
     public record GroupRow(String id, long count, Instant newest, String ports, String cause, String variant,
-            Optional<Instant> firstExpiry) { }
+            Optional<Instant> firstExpiry, String example) { }
 
     public record MessageRow(String id, Instant time, String queue, String origin, String cause,
             Optional<Instant> expires) { }
 
-    public record WaitingGroupRow(String id, long count, String codes, String cause) { }
+    public record WaitingGroupRow(String id, long count, String codes, String cause, String pattern) { }
 
     /** Released commands read everything after the heading of the messages as their table. */
     public record WaitingText(long waitingCount, Map<String, Long> waitingCauses, boolean clocksRun,
@@ -47,14 +48,15 @@ final class TextViews {
         if (answer instanceof FailureGroups groups) {
             return table(groups.groups(), group -> new GroupRow(group.id(), group.count(), group.newest(),
                     String.join(",", group.ports()), joined(group.cause().title(), " at ", group.cause().frame()),
-                    variant(group), group.firstExpiry()));
+                    variant(group), group.firstExpiry(), CauseLine.exception(group.example())));
         } else if (answer instanceof MessagePage page) {
             return table(page.messages(), message -> new MessageRow(message.id(), message.time(), message.queue(),
                     message.origin(), cause(message.cause().title(), message.detail()), message.expires()));
         } else if (answer instanceof Waiting waiting) {
             return new WaitingText(waiting.waitingCount(), waiting.waitingCauses(), waiting.clocksRun(),
                     waiting.waitingGroups().stream().map(group -> new WaitingGroupRow(group.id(), group.count(),
-                            group.codes(), group.example().isEmpty() ? group.title() : group.example())).toList(),
+                            group.codes(), group.example().isEmpty() ? group.title() : group.example(),
+                            group.pattern())).toList(),
                     waiting.waitingMessages());
         } else if (answer instanceof JobList list) {
             return table(list.jobs(), job -> new JobRow(job.id(), job.started(),

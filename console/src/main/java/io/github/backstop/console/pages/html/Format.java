@@ -2,6 +2,7 @@
 package io.github.backstop.console.pages.html;
 
 import io.github.backstop.port.internal.cause.CauseLine;
+import io.github.backstop.port.internal.cause.Variants;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Locale;
@@ -47,6 +48,11 @@ public final class Format {
         String exception = CauseLine.exception(chain);
         String[] andMessage = exception.split(": ", 2);
         return !named.endsWith(andMessage[0]) ? unqualified(exception) : andMessage.length == 2 ? andMessage[1] : "";
+    }
+
+    /** Returns whether a group's example must not be taken for the text of each of its messages. */
+    public static boolean textsMayDiffer(long count, String pattern, String example) {
+        return count > 1 && !example.isEmpty() && !Variants.standsFor(pattern, example);
     }
 
     /** Returns an exception chain in one short line. */

@@ -10,12 +10,13 @@ import javax.management.openmbean.CompositeData;
 
 /** The retrying messages of one server that have one cause. The adapter's WaitingMessages.Group has the same fields. */
 public record WaitingGroup(String id, long count, String firstMove, String title, String frame, String codes,
-        boolean mixed, String example) {
+        boolean mixed, String example, String pattern) {
 
     static WaitingGroup of(CompositeData data) {
         return new WaitingGroup((String) data.get("id"), (Long) data.get("count"), (String) data.get("firstMove"),
                 (String) data.get("title"), (String) data.get("frame"), (String) data.get("codes"),
-                (Boolean) data.get("mixed"), ShortText.cut((String) data.get("example")));
+                (Boolean) data.get("mixed"), ShortText.cut((String) data.get("example")),
+                data.containsKey("pattern") ? (String) data.get("pattern") : ""); // from 0.13.0
     }
 
     /**
@@ -27,7 +28,7 @@ public record WaitingGroup(String id, long count, String firstMove, String title
         return counts.mostFirst().stream().map(cause -> new WaitingGroup(cause.getKey(), cause.getValue(),
                 Optional.ofNullable(moves.get(WaitingCounts.classOf(cause.getKey())))
                         .map(millis -> Instant.ofEpochMilli(millis).toString()).orElse(""),
-                cause.getKey().equals("none") ? "No exception" : cause.getKey(), "", "", false, "")).toList();
+                cause.getKey().equals("none") ? "No exception" : cause.getKey(), "", "", false, "", "")).toList();
     }
 
     /** Returns its title and codes. */

@@ -20,8 +20,12 @@ public final class Variants {
     /** The line that the adapter's ExceptionChain writes below an exception. */
     private static final Pattern CODES =
             Pattern.compile("(?m)^\t\\[(?:SQL state ([\\w.-]+))?(?:, )?(?:error code ([\\w.-]+))?]$");
-    /** Quoted values, everything from the start of a document or list, and words with a digit or mask. */
-    private static final Pattern VALUES = Pattern.compile("\"[^\"]*+\"?|(?<!\\w)'[^']*+'?|\\([^)]*+\\)?|[{\\[<].*"
+    /** Brackets, up to four deep, and a number that follows them at once. */
+    private static final String BRACKETS = "\\[(?:[^\\[\\]]++|".repeat(3) + "\\[[^\\[\\]]*+]" + ")*+]".repeat(3)
+            + "(?:[^\\s=:,;\\d]*+\\d[^\\s=:,;]*+)?";
+    /** Quoted values, brackets, everything from the start of a document, and words with a digit or mask. */
+    private static final Pattern VALUES = Pattern.compile("\"[^\"]*+\"?|(?<!\\w)'[^']*+'?|\\([^)]*+\\)?|" + BRACKETS
+            + "|[{\\[<].*"
             + "|(?<![^\\s=:,;])[^\\s=:,;\\d@*\"'({\\[<]*+[\\d@*][^\\s=:,;]*+");
 
     private final Set<Cause> groups = new HashSet<>();
@@ -57,6 +61,12 @@ public final class Variants {
             variants.add(variant);
         }
         return variants.contains(variant);
+    }
+
+    /** Returns whether the pattern stands for this text alone: it has no value, and is too short to have been cut. */
+    public static boolean standsFor(String pattern, String text) {
+        return pattern.equals(text) && !pattern.contains("*") && pattern.split(" ").length < MAX_WORDS
+                && pattern.length() < MAX_LENGTH;
     }
 
     /** Takes the codes that are nearest to the root cause. */

@@ -17,6 +17,11 @@ class VariantsTest {
             ORA-00001: unique constraint (SHOP.PK) violated              | *: unique constraint * violated
             DB2 SQL Error: SQLCODE=-803, SQLSTATE=23505                  | * SQL Error: SQLCODE=*, SQLSTATE=*
             can't parse: {"name": "Jo"} at all                           | can't parse: *
+            [PAY-409] Order 4711 is already paid                         | * Order * is already paid
+            [PAY-503] The provider is unavailable                        | * The provider is unavailable
+            no items in [[a, b], [c, [d]]] of [ORD]4711                  | no items in * of *
+            bad list [{"tags": ["a"]}, {"name": "Jo"}]                   | bad list *
+            cut list [a, [b], c and more                                 | cut list *
             no user jo@example.com in 550e8400-e29b-41d4 12 13           | no user * in *
             """)
     void aPatternHasNoValues(String message, String pattern) {
