@@ -115,7 +115,7 @@ public record PortGuard(FailedMessages messages, BulkJobs jobs, Caller caller) {
         return named(known.isEmpty() ? caller.roles().operator() : known);
     }
 
-    /** A message of no known port belongs to each port that backs out to its queue, as in that port's list. */
+    /** A message of no known port belongs to each port that backs out to its queue. */
     private String owner(FailedMessage message) {
         if (!message.port().isEmpty()) {
             return message.port();

@@ -13,7 +13,7 @@ public record FailureOverview(Map<String, PortCounts> ports, List<QueueCounts> q
     /**
      * The failed messages of a port. A port whose queues have not been read has no entry.
      *
-     * @param unattributed messages on its backout queue that cannot be traced to any port
+     * @param unattributed messages on its backout queue whose origin is unknown, and may be its queue
      */
     public record PortCounts(long backedOut, long deadLettered, long unattributed, Optional<Instant> oldest) {
     }

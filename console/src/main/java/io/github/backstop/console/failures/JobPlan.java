@@ -15,9 +15,10 @@ import java.util.stream.Collectors;
  * @param needsTarget messages for which the request must name a target before the job can start
  * @param origins     where those messages may have come from
  * @param asOf        for {@link Selection.Matching}
+ * @param leftOut     what the search could not read; usually empty
  */
 public record JobPlan(int count, Map<String, Integer> targets, int assumed, int needsTarget, List<Source> origins,
-        Instant asOf) {
+        Instant asOf, String leftOut) {
 
     /** Returns the queues to offer as a target. */
     public List<String> candidates() {

@@ -87,7 +87,9 @@ final class ContentSearch {
             for (ScannedMessage message : session.scanInput(queue, batch, filter)) {
                 // Behind a wrapped adapter, a resent copy reports its original's id, and has its own as its name.
                 String id = wanted.containsKey(message.name()) ? message.name() : message.messageId();
-                unread.remove(id);
+                if (!message.unsearched()) {
+                    unread.remove(id);
+                }
                 if (message.matches() && !wouldReveal(message)) {
                     matches.add(new Match(port, wanted.get(id)));
                 }

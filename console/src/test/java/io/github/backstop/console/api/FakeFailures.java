@@ -72,7 +72,7 @@ public final class FakeFailures {
             case "read", "readOriginal" -> new MessageDetail(MESSAGE, CONTENT, new MessageKey("ID:4711", ""));
             case "download", "export", "exportQueue" -> stream((OutputStream) arguments[arguments.length - 2]);
             case "browseQueue" -> browse(arguments[2]);
-            case "plan" -> new JobPlan(3, Map.of(), 0, 0, List.of(), TIME);
+            case "plan" -> new JobPlan(3, Map.of(), 0, 0, List.of(), TIME, "");
             case "start", "status", "cancel", "resume", "undo" -> job;
             case "recent" -> new RecentJobs(List.of(job), "");
             case "undoPeriod" -> undoPeriod;

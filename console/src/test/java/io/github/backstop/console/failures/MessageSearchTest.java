@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.ibm.mq.MQMessage;
+import com.ibm.mq.constants.CMQC;
 import io.github.backstop.console.failures.service.FailureServices;
 import io.github.backstop.fleet.internal.queues.Action;
 import java.lang.reflect.Proxy;
@@ -99,6 +100,35 @@ class MessageSearchTest extends Incident {
 
         run(request(Action.DELETE, new Selection.Matching(body, Optional.empty()), ""));
         assertThat(bodies("BOQ")).containsExactly("ORD-8", "");
+    }
+
+    @Test
+    void whatAllIdsBeginWithSelectsNothing() throws Exception {
+        sender.put("BOQ", 2, i -> {
+            MQMessage reply = Sender.text("reply");
+            reply.correlationId = Arrays.copyOf("AMQ QM1         \1\2".getBytes(StandardCharsets.US_ASCII), 24);
+            return reply;
+        });
+        String shared = list(MessageQuery.ALL).get(0).messageId().substring(0, "ID:".length() + 32);
+
+        assertThat(List.of("ID:", "414", "QM1", shared))
+                .allSatisfy(text -> assertThat(list(MessageQuery.ALL.withContent("", "", text))).isEmpty());
+        assertThatThrownBy(() -> byIds("id:", "")).hasMessage("messageId has nothing after ID:.");
+    }
+
+    @Test
+    void propertiesAreFoundAsJmsNamesThem() throws Exception {
+        MQMessage grouped = Sender.text("without a header");
+        grouped.messageFlags = CMQC.MQMF_LAST_MSG_IN_GROUP;
+        grouped.groupId = Arrays.copyOf(new byte[] {9}, 24);
+        sender.put("BOQ", Sender.jms("ORDERS", "<urgent dt='boolean'>1</urgent>", "a flag"),
+                Sender.jms("ORDERS", "<urgent dt='i4'>1</urgent>", "a number"), grouped);
+        List<FailedMessage> all = list(MessageQuery.ALL);
+
+        assertThat(list(MessageQuery.ALL.withContent("urgent=true", "", ""))).containsExactly(all.get(0));
+        assertThat(list(MessageQuery.ALL.withContent("urgent=1", "", ""))).isEqualTo(all.subList(0, 2));
+        assertThat(list(MessageQuery.ALL.withContent("JMSXGroupID=ID:09" + "00".repeat(23), "", "")))
+                .containsExactly(all.get(2));
     }
 
     @Test

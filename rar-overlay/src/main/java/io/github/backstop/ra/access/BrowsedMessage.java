@@ -11,6 +11,7 @@ import io.github.backstop.dlq.move.MessageName;
 import io.github.backstop.formats.Format;
 import io.github.backstop.formats.FormatException;
 import io.github.backstop.formats.HeaderWalk;
+import io.github.backstop.formats.NameValue;
 import io.github.backstop.formats.NameValueFolder;
 import io.github.backstop.formats.RulesAndFormattingHeader2;
 import io.github.backstop.port.internal.platform.ProviderNames;
@@ -28,37 +29,52 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 
-/** A message, or its start, with its headers parsed. A damaged header counts as body. */
-record BrowsedMessage(MessageName name, Letter letter, HeaderWalk walk, Map<String, String> properties) {
+/**
+ * A message, or its start, with its headers parsed. A damaged header counts as body.
+ *
+ * @param booleans the properties whose 1 or 0 is true or false
+ */
+record BrowsedMessage(MessageName name, Letter letter, HeaderWalk walk, Map<String, String> properties,
+        Set<String> booleans) {
     private static final DateTimeFormatter HEADER_TIME = DateTimeFormatter.ofPattern("uuuuMMddHHmmssSS", Locale.ROOT);
 
     static BrowsedMessage of(MessageName name, MQMessage message) {
         Letter letter = Letter.of(message);
         HeaderWalk walk = MessageCopies.headers(message, letter.data());
-        return new BrowsedMessage(name, letter, walk, readProperties(walk, letter.data()));
+        Map<String, String> properties = new HashMap<>();
+        Set<String> booleans = new HashSet<>();
+        Privacy privacy = Privacy.ofThisServer();
+        readProperties(walk, letter.data()).forEach((key, value) -> {
+            properties.put(key, privacy.property(key, Objects.toString(value.text(), "")));
+            if (value.type().equals("boolean")) {
+                booleans.add(key);
+            }
+        });
+        return new BrowsedMessage(name, letter, walk, properties, booleans);
     }
 
-    private static Map<String, String> readProperties(HeaderWalk walk, byte[] data) {
-        Map<String, String> found = new HashMap<>();
+    private static Map<String, NameValue> readProperties(HeaderWalk walk, byte[] data) {
+        Map<String, NameValue> found = new HashMap<>();
         for (HeaderWalk.Header header : walk.headers()) {
             try {
                 if (header.format().equals(Format.RF_HEADER_2.text())) {
                     RulesAndFormattingHeader2.read(header.in(data)).folders().stream().map(NameValueFolder::parse)
                             .forEach(folder -> folder.values().forEach(value -> found.put(
-                                    folder.name() + '.' + value.name(), Objects.toString(value.text(), ""))));
+                                    folder.name() + '.' + value.name(), value)));
                 }
             } catch (FormatException ignored) {
                 // the message must still be listed; its detail view shows the damage
             }
         }
-        found.replaceAll(Privacy.ofThisServer()::property);
         return found;
     }
 
@@ -100,11 +116,13 @@ record BrowsedMessage(MessageName name, Letter letter, HeaderWalk walk, Map<Stri
         return Arrays.equals(id, CMQC.MQCI_NONE) ? "" : "ID:" + HexFormat.of().formatHex(id);
     }
 
+    /** Empty for a reply's, which is a MsgId and so begins with the queue manager's name. */
     String correlationText() {
-        return new String(letter.descriptor().correlationId, StandardCharsets.UTF_8);
+        String text = new String(letter.descriptor().correlationId, StandardCharsets.UTF_8);
+        return text.startsWith("AMQ ") ? "" : text;
     }
 
-    ScannedMessage summary(boolean matches) throws MQException {
+    ScannedMessage summary(boolean matches, boolean unsearched) throws MQException {
         ScannedMessage.DeadLetterInfo dead = letter.header().map(header -> new ScannedMessage.DeadLetterInfo(
                 header.reason(), Reasons.name(header.reason()), Reasons.inWords(header.reason()),
                 header.destinationQueue().strip(), header.destinationQueueManager().strip())).orElse(null);
@@ -115,7 +133,7 @@ record BrowsedMessage(MessageName name, Letter letter, HeaderWalk walk, Map<Stri
                 dead, property("usr.backstop_exception"), property("usr.backstop_at").split(" at ", 2)[0],
                 property("usr.backstop_message"), matches,
                 Lifetimes.expiry(letter.descriptor()).map(Instant::toEpochMilli).orElse(0L),
-                MessageOrigin.topic(letter.descriptor(), letter.data()), correlId());
+                MessageOrigin.topic(letter.descriptor(), letter.data()), correlId(), unsearched);
     }
 
     QueueAccessMXBean.MessageHeaders headers() {

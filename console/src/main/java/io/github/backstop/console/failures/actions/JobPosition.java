@@ -19,11 +19,20 @@ record JobPosition(JobState state, int done, int gone, int refused, int processe
         int seen) {
 
     static JobPosition start(JobDefinition job, List<JobItem> items) {
-        return start(job.total() - items.size(), 0);
+        return start(job, items, "");
+    }
+
+    /** @param note what the selection left out */
+    static JobPosition start(JobDefinition job, List<JobItem> items, String note) {
+        return start(job.total() - items.size(), 0, note);
     }
 
     static JobPosition start(int missing, int seen) {
-        return new JobPosition(JobState.RUNNING, 0, missing, 0, 0, 0, "", "", Optional.empty(), Optional.empty(),
+        return start(missing, seen, "");
+    }
+
+    private static JobPosition start(int missing, int seen, String note) {
+        return new JobPosition(JobState.RUNNING, 0, missing, 0, 0, 0, note, "", Optional.empty(), Optional.empty(),
                 0, 0, seen);
     }
 }

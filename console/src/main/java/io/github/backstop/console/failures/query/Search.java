@@ -14,20 +14,25 @@ import io.github.backstop.fleet.internal.queues.PortDirectory;
 import io.github.backstop.fleet.internal.queues.QueueSession;
 import io.github.backstop.fleet.internal.queues.ScannedMessage;
 import io.github.backstop.fleet.internal.queues.SessionGroup;
+import io.github.backstop.port.internal.log.Counted;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** One pass over the queues for a property or for text. It keeps one bit per row. */
 final class Search implements KnownSearch {
     private static final Duration POLL = Duration.ofMillis(100);
+    private static final int MOST_NAMED = 10;
 
     private final String id;
     private final CompletableFuture<Void> completion = new CompletableFuture<>();
@@ -37,6 +42,8 @@ final class Search implements KnownSearch {
     private final ExceptionSearch exceptions;
     // guarded by this
     private final BitSet matches = new BitSet();
+    private final BitSet unsearched = new BitSet();
+    private BitSet candidates = new BitSet();
     private JobState state = JobState.RUNNING;
     private long scanned;
     private long total;
@@ -68,7 +75,8 @@ final class Search implements KnownSearch {
                 }
             }
             end(unread.isEmpty() ? JobState.DONE : JobState.FAILED,
-                    (String.join(" ", unread) + " " + exceptions.problem()).strip());
+                    Stream.concat(unread.stream(), Stream.of(exceptions.problem(), leftOut()))
+                            .filter(sentence -> !sentence.isEmpty()).collect(Collectors.joining(" ")));
         } catch (RuntimeException e) {
             end(JobState.FAILED, FailuresMessage.report("a search", e));
         } finally {
@@ -86,7 +94,7 @@ final class Search implements KnownSearch {
     private synchronized List<TrackedQueue> begin(Supplier<IndexFilter> filter) {
         scanned = 0;
         arrivals = index.arrivals();
-        BitSet candidates = index.select(filter.get());
+        candidates = index.select(filter.get());
         List<TrackedQueue> queues = indexer.queues().stream()
                 .filter(queue -> index.onQueue(queue.queue().key()).intersects(candidates)).toList();
         total = queues.stream().mapToLong(TrackedQueue::size).sum();
@@ -103,6 +111,7 @@ final class Search implements KnownSearch {
                     // A match would confirm a guess at a hidden body.
                     .forEach(message -> add(queue, message, number -> (!hasText && content.body().isEmpty())
                             || index.get(number).filter(queue::hides).isEmpty()));
+            batch.stream().filter(ScannedMessage::unsearched).forEach(message -> leaveOut(queue, message));
             if (textOnly) {
                 addByException(queue, batch);
             }
@@ -129,6 +138,22 @@ final class Search implements KnownSearch {
         exceptions.load(batch);
         batch.forEach(message -> add(queue, message,
                 number -> index.get(number).filter(row -> exceptions.matches(message, row.message())).isPresent()));
+    }
+
+    private synchronized void leaveOut(TrackedQueue queue, ScannedMessage message) {
+        index.numberOf(queue.queue().key(), message.name()).filter(candidates::get).ifPresent(unsearched::set);
+    }
+
+    /** Names the messages that might match, and did not by their exception. */
+    private synchronized String leftOut() {
+        unsearched.andNot(matches);
+        if (unsearched.isEmpty()) {
+            return "";
+        }
+        String names = unsearched.stream().limit(MOST_NAMED).mapToObj(index::get).flatMap(Optional::stream)
+                .map(row -> row.message().id()).collect(Collectors.joining(", "));
+        return "The search left out " + Counted.messages(unsearched.cardinality()) + " that it cannot read whole: "
+                + names + (unsearched.cardinality() > MOST_NAMED ? ", and more." : ".");
     }
 
     private synchronized void count(int messages) {

@@ -17,17 +17,17 @@ import java.util.stream.Stream;
  * A fixed set of rows. A message that comes back after a resend gets a new row, so it is never in the set again.
  *
  * @param missing how many of the requested ids are on no queue
+ * @param leftOut what the search could not read; usually empty
  */
-public record SelectedMessages(MessageIndex index, BitSet numbers, int missing, Instant asOf) {
+public record SelectedMessages(MessageIndex index, BitSet numbers, int missing, Instant asOf, String leftOut) {
     /** Returns the rows that still exist, in the order in which they were found on their queues. */
     public Stream<IndexedMessage> rows() {
         return numbers.stream().mapToObj(index::get).flatMap(Optional::stream);
     }
 
-    /** Keeps the first {@code most}; 0 keeps all. */
+    /** Keeps the {@code most} that a list shows first; 0 keeps all. */
     public SelectedMessages limit(int most) {
-        return most == 0 ? this : new SelectedMessages(index,
-                numbers.stream().limit(most).collect(BitSet::new, BitSet::set, BitSet::or), missing, asOf);
+        return most == 0 ? this : new SelectedMessages(index, index.first(numbers, most), missing, asOf, leftOut);
     }
 
     /** Returns those of the wanted rows that have the id, put time and content of an earlier one. */

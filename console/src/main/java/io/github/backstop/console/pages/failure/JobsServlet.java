@@ -18,6 +18,7 @@ import io.github.backstop.fleet.internal.queues.Action;
 import jakarta.inject.Inject;
 import jakarta.servlet.annotation.WebServlet;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -79,11 +80,15 @@ public class JobsServlet extends ViewServlet {
         // only a resend knows its targets yet; the others need just the count, as a delete does
         Action planned = verb.equals("resend") ? Action.RESEND : Action.DELETE;
         JobPlan plan = jobs.plan(new JobRequest(planned, selection, "", 0, 0, true, false), visit.requester());
+        List<String> warnings =
+                new ArrayList<>(matching ? criteria.groups(messages, false).freshness().warnings() : List.of());
+        if (!plan.leftOut().isEmpty()) {
+            warnings.add(plan.leftOut());
+        }
         return new Confirmation(visit, verb, criteria, criteria.group(messages), plan, matching
                 ? criteria.confirmation().with("asOf", plan.asOf().toString()).with("scope", "fleet")
                 : Link.to("confirm").with("id", ids),
-                verb.equals("delete") ? jobs.undoPeriod() : Optional.empty(),
-                matching ? criteria.groups(messages, false).freshness().warnings() : List.of(),
+                verb.equals("delete") ? jobs.undoPeriod() : Optional.empty(), warnings,
                 TargetNames.of(plan.targets().keySet(), fleet));
     }
 }

@@ -112,7 +112,7 @@ class JobsServletTest {
         JobsServlet servlet = new JobsServlet();
         servlet.jobs = stub(BulkJobs.class, arguments -> new JobPlan(3, Map.of(), 2, 1, List.of(
                 new Source("LP.A", "<rates>", "SYSTEM.MANAGED.DURABLE.1", true, Source.Backout.HERE),
-                new Source("LP.B", "news", "", true, Source.Backout.UNKNOWN)), STARTED));
+                new Source("LP.B", "news", "", true, Source.Backout.UNKNOWN)), STARTED, ""));
         Http http = Http.get("/confirm", null).parameter("verb", "resend").parameter("id", "m1").as(caller);
 
         servlet.doGet(http.request(), http.response());

@@ -12,10 +12,23 @@ import javax.management.ConstructorParameters;
  * @param expiresAt  in epoch milliseconds; 0 for never
  * @param topic      that it was published on, as its headers say; empty if they name none
  * @param correlId   the MQMD's, even if the sender has set another JMSCorrelationID; empty for none
+ * @param unsearched whether it might match, because it could not be read whole
  */
 public record ScannedMessage(String name, String messageId, String fingerprint, String correlationId, long time,
         int length, String format, String jmsDestination, DeadLetterInfo deadLetter, String exceptionClass,
-        String frame, String detail, boolean matches, long expiresAt, String topic, String correlId) {
+        String frame, String detail, boolean matches, long expiresAt, String topic, String correlId,
+        boolean unsearched) {
+
+    /** An adapter up to 0.12.0 reads every message whole. */
+    @ConstructorParameters({"name", "messageId", "fingerprint", "correlationId", "time", "length", "format",
+        "jmsDestination", "deadLetter", "exceptionClass", "frame", "detail", "matches", "expiresAt", "topic",
+        "correlId"})
+    public ScannedMessage(String name, String messageId, String fingerprint, String correlationId, long time,
+            int length, String format, String jmsDestination, DeadLetterInfo deadLetter, String exceptionClass,
+            String frame, String detail, boolean matches, long expiresAt, String topic, String correlId) {
+        this(name, messageId, fingerprint, correlationId, time, length, format, jmsDestination, deadLetter,
+                exceptionClass, frame, detail, matches, expiresAt, topic, correlId, false);
+    }
 
     /** An adapter up to 0.9.0 reports no CorrelId. */
     @ConstructorParameters({"name", "messageId", "fingerprint", "correlationId", "time", "length", "format",

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.fleet.internal.queues;
 
+import io.github.backstop.port.internal.origin.IdSearch;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -8,22 +9,30 @@ import java.time.format.DateTimeParseException;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.Locale;
-import java.util.stream.Stream;
+import java.util.Map;
+import java.util.Set;
 
 /** A JMS message as a port behind a wrapped adapter describes it. Its properties stand in for MQ's headers. */
 record WrappedMessage(ListenerPortMXBean.Content read) {
     private static final int CCSID_UTF_8 = 1208;
+    private static final Set<String> ID_HEADERS = Set.of("JMSMessageID", "backstop_messageId");
 
     ScannedMessage summary(ContentFilter filter, boolean deadLetter) {
         ListenerPortMXBean.Summary message = read.message();
         String reason = header("backstop_reason");
+        boolean matches = matches(filter);
         return new ScannedMessage(message.messageId(),
                 read.headers().getOrDefault("backstop_messageId", message.messageId()), "", header("JMSCorrelationID"),
                 message.putTime().isEmpty() ? 0 : Instant.parse(message.putTime()).toEpochMilli(), -1,
                 message.format(), message.origin(), deadLetter && reason.matches("\\d{1,9}")
                         ? new ScannedMessage.DeadLetterInfo(Integer.parseInt(reason), "Dead letter", "", "", "") : null,
                 header("backstop_exception"), header("backstop_at").split(" at ", 2)[0], header("backstop_message"),
-                matches(filter), expiresAt());
+                matches, expiresAt(), "", "", !matches && filter.readsBodies() && !isBodyRead());
+    }
+
+    /** The port reads no object or stream, and only the start of a long body. */
+    private boolean isBodyRead() {
+        return read.whole() || read.message().format().equals("no body");
     }
 
     private long expiresAt() {
@@ -48,8 +57,17 @@ record WrappedMessage(ListenerPortMXBean.Content read) {
         boolean hasProperty = read.headers().containsKey(property[0])
                 && (property.length == 1 || header(property[0]).equals(property[1]));
         return (filter.property().isEmpty() || hasProperty) && contains(body, filter.body())
-                && Stream.concat(read.headers().values().stream(), Stream.of(filter.textInBody() ? body : ""))
-                        .anyMatch(value -> contains(value, filter.text()));
+                && (contains(filter.textInBody() ? body : "", filter.text()) || inHeaders(filter.text()));
+    }
+
+    private boolean inHeaders(String text) {
+        for (Map.Entry<String, String> header : read.headers().entrySet()) {
+            boolean isId = ID_HEADERS.contains(header.getKey()) || IdSearch.isId(header.getValue());
+            if (isId ? IdSearch.matches(header.getValue(), text) : contains(header.getValue(), text)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private static boolean contains(String text, String part) {

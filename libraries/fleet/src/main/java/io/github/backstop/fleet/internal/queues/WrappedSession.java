@@ -62,7 +62,7 @@ final class WrappedSession implements QueueSession {
     @Override
     public List<ScannedMessage> scan(String queue, ContentFilter filter) {
         List<ScannedMessage> batch = new ArrayList<>();
-        int bodyBytes = filter.body().isEmpty() && !filter.textInBody() ? 0 : MAX_BODY;
+        int bodyBytes = filter.readsBodies() ? MAX_BODY : 0;
         while (position < depth(queue) && batch.size() < BATCH) {
             find(queue, list(queue).get(position++), bodyBytes)
                     .ifPresent(message -> batch.add(message.summary(filter, !queue.equals(route.backoutQueue()))));

@@ -45,6 +45,10 @@ public record Source(String port, String name, String queue, boolean subscriber,
         return backout != Backout.HERE ? "" : subscriber ? queue : name;
     }
 
+    public boolean isUnresolved() {
+        return port.isEmpty() && queue.isEmpty();
+    }
+
     public boolean isSame(Source other) {
         return queue.isEmpty() ? equals(other) : queue.equals(other.queue);
     }

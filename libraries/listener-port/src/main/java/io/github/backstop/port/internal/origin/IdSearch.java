@@ -1,0 +1,33 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.port.internal.origin;
+
+import java.util.Locale;
+import java.util.regex.Pattern;
+
+/** When a search for a text means a message id. The ids of one sender begin alike, so a short text would mean all. */
+public final class IdSearch {
+    private static final String PREFIX = "id:";
+    /** IBM MQ spends so many digits on "AMQ " and the queue manager's name. */
+    private static final int SHARED_START = 32;
+    private static final Pattern MQ_ID = Pattern.compile("(?i)ID:[0-9a-f]{48}(-[0-9a-f]+)?");
+
+    private IdSearch() {
+    }
+
+    /** Tells an id of IBM MQ, such as a reply's CorrelId, from a text that an application chose. */
+    public static boolean isId(String value) {
+        return MQ_ID.matcher(value).matches();
+    }
+
+    /** Only the start of an id counts, or an order number would match its digits by chance. */
+    public static boolean matches(String id, String text) {
+        String whole = plain(id);
+        String wanted = plain(text);
+        return wanted.length() > SHARED_START ? whole.startsWith(wanted) : !whole.isEmpty() && whole.equals(wanted);
+    }
+
+    private static String plain(String id) {
+        String lower = id.toLowerCase(Locale.ROOT);
+        return lower.startsWith(PREFIX) ? lower.substring(PREFIX.length()) : lower;
+    }
+}
