@@ -7,12 +7,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.github.backstop.fleet.internal.journal.Sql;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** One server with the embedded database. */
 class LastingJobsTest extends Incident {
@@ -67,6 +70,67 @@ class LastingJobsTest extends Incident {
         assertThat(list(MessageQuery.ALL)).extracting(row -> row.cause().reasonCode()).contains(2053);
         assertThat(bodies("OTHER")).containsExactly("somebody else's");
         assertThatThrownBy(() -> jobs.undo(delete.id(), OPERATOR)).hasMessageContaining("No message of job");
+    }
+
+    @Test
+    void anUndoRestoresEqualCopiesOfTwoPorts() throws Exception {
+        System.setProperty(TRASH_QUEUE, "OTHER");
+        stoppedPort("REFUNDS");
+        sender.putCopy("BOQ", Sender.text("copy"));
+        sender.putCopy("SHARED", Sender.text("copy"));
+        JobStatus delete = run(request(DELETE, EVERYTHING, ""));
+
+        assertThat(end(jobs.undo(delete.id(), OPERATOR)).done()).isEqualTo(2);
+
+        assertThat(List.of(depth("BOQ"), depth("SHARED"), depth("OTHER"))).containsExactly(1, 1, 0);
+    }
+
+    /** As up to 0.12.0: a kill lost the last checkpoint, or the fingerprint covered another message's bytes. */
+    @ParameterizedTest
+    @ValueSource(strings = {"update backstop_job set announced_until = 2",
+        "update backstop_job_item set outcome = 'GONE' where item = 2",
+        "update backstop_job_item set fingerprint = 'wrong' where item = 2"})
+    void anUndoNamesWhatItLeavesOnTheTrashQueue(String damage) throws Exception {
+        System.setProperty(TRASH_QUEUE, "OTHER");
+        sender.put("BOQ", 3, i -> Sender.text("order " + i + " ".repeat(6000)));
+        String last = list(MessageQuery.ALL).get(2).messageId();
+        JobStatus delete = run(request(DELETE, EVERYTHING, ""));
+        journal.database().transaction(connection -> Sql.update(connection, damage));
+
+        JobStatus undo = end(jobs.undo(delete.id(), OPERATOR));
+
+        assertThat(undo).extracting(JobStatus::total, JobStatus::done, JobStatus::refused).containsExactly(3, 2, 1);
+        assertThat(undo.note()).contains(last, "queue-work move");
+        assertThat(bodies("OTHER")).singleElement().asString().startsWith("order 2");
+    }
+
+    @Test
+    void anUndoLeavesWhatAnotherJobDeletedInItsPlace() throws Exception {
+        System.setProperty(TRASH_QUEUE, "OTHER");
+        sender.put("BOQ", 3, i -> Sender.text("order " + i));
+        JobStatus cancelled = jobs.start(new JobRequest(DELETE, EVERYTHING, "", 0, 0.001, false, true), OPERATOR);
+        await().until(() -> jobs.status(cancelled.id()).done() == 1);
+        end(jobs.cancel(cancelled.id(), OPERATOR));
+        run(request(DELETE, ids(list(MessageQuery.ALL).subList(1, 2)), ""));
+
+        assertThat(end(jobs.undo(cancelled.id(), OPERATOR))).extracting(JobStatus::total, JobStatus::done)
+                .containsExactly(1, 1);
+        assertThat(bodies("OTHER")).containsExactly("order 2");
+    }
+
+    @Test
+    void anUndoDoesNotGuessBetweenLongMessagesWithOneIdAndPutTime() throws Exception {
+        System.setProperty(TRASH_QUEUE, "OTHER");
+        sender.putCopy("BOQ", Sender.text("x".repeat(6000) + "Adams"));
+        sender.putCopy("BOQ", Sender.text("x".repeat(6000) + "Baker"));
+        run(request(DELETE, ids(list(MessageQuery.ALL).subList(0, 1)), ""));
+        JobStatus second = run(request(DELETE, EVERYTHING, ""));
+
+        JobStatus undo = end(jobs.undo(second.id(), OPERATOR));
+
+        assertThat(undo).extracting(JobStatus::done, JobStatus::refused).containsExactly(0, 1);
+        assertThat(undo.note()).contains("another message over 4 KB");
+        assertThat(depth("OTHER")).isEqualTo(2);
     }
 
     @Test

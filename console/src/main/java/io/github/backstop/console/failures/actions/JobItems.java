@@ -36,6 +36,11 @@ final class JobItems {
         return Sql.query(connection, OF_JOB + "outcome = 'DONE' order by job, item limit " + most, JobItems::read, job);
     }
 
+    /** Returns the items that a delete was to put on a trash queue, whatever it has recorded of them. */
+    static List<JobItem> meantForTrash(Connection connection, String job) throws SQLException {
+        return Sql.query(connection, OF_JOB + "target <> '' order by job, item", JobItems::read, job);
+    }
+
     /** Returns the items that a delete has, or may have, put on a trash queue. */
     static List<JobItem> trashed(Connection connection, String job) throws SQLException {
         return Sql.query(connection, OF_JOB + "target <> '' and outcome in ('', 'DONE') "

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.console.failures.actions;
 
+import io.github.backstop.console.failures.actions.TrashedMessage.Key;
 import io.github.backstop.fleet.internal.jmx.PortRefusedException;
-import io.github.backstop.fleet.internal.journal.MessageKey;
 import io.github.backstop.fleet.internal.journal.SharedDatabase;
 import io.github.backstop.fleet.internal.queues.ContentFilter;
 import io.github.backstop.fleet.internal.queues.FailureQueue;
@@ -16,11 +16,13 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -29,6 +31,10 @@ final class Trash {
     private static final String QUEUE = "backstop.messages.trashQueue";
     private static final String HOURS = "backstop.messages.trashHours";
     private static final String DEFAULT_HOURS = "72";
+    private static final String TWIN = "the trash queue has another message over 4 KB with its id and put time";
+    private static final String NO_RECORD = "it is on the trash queue, but the job's record does not prove that it "
+            + "deleted this message";
+    private static final String BY_HAND = "; look at it, and bring it back with queue-work move";
 
     record Settings(String queue, Duration keep) {
     }
@@ -58,44 +64,84 @@ final class Trash {
         return Optional.of(new Settings(queue.strip(), Duration.ofHours(Integer.parseInt(hours))));
     }
 
-    /** Returns the items of a move that brings a delete's messages back. */
-    List<JobItem> toRestore(String job) {
-        return find(trashed(job), JobItem::source);
+    /**
+     * Returns the items of a move that brings a delete's messages back. A message that only may be one of them gets a
+     * refused item, so that the undo names it and leaves it alone.
+     *
+     * @param otherJobs the other deletes whose messages are kept
+     */
+    List<JobItem> toRestore(String job, List<String> otherJobs) {
+        List<JobItem> planned = database.transaction(connection -> JobItems.meantForTrash(connection, job));
+        List<TrashedMessage> kept = withIdsOf(planned);
+        List<JobItem> deleted = trashed(job);
+        Map<TrashedMessage, JobItem> found = match(kept, deleted, UnaryOperator.identity());
+        Set<Key> withTwin = kept.stream().filter(message -> message.isLong() && !found.containsKey(message))
+                .map(TrashedMessage::key).collect(Collectors.toSet());
+        List<JobItem> items = new ArrayList<>();
+        found.forEach((message, item) -> items.add(message.item(items.size(), item, item.source(),
+                withTwin.contains(message.key()) ? TWIN + BY_HAND : "")));
+
+        Set<JobItem> restored = Set.copyOf(found.values());
+        List<JobItem> unexplained = planned.stream().filter(item -> !restored.contains(item)).toList();
+        Set<Key> exact = unexplained.stream().map(Key::of).collect(Collectors.toSet());
+        List<TrashedMessage> doubtful = new ArrayList<>(kept.stream()
+                .filter(message -> !found.containsKey(message) && (message.isLong() || exact.contains(message.key())))
+                .toList());
+        if (!doubtful.isEmpty()) {
+            Set<Key> ofOthers = keysOf(otherJobs);
+            doubtful.removeIf(message -> ofOthers.contains(message.key()));
+        }
+        match(doubtful, unexplained, Key::idOnly).forEach((message, item) ->
+                items.add(message.item(items.size(), item, item.source(), NO_RECORD + BY_HAND)));
+        return items;
     }
 
     /** Returns the items of a final delete. It spares what was restored, deleted again, and is to be kept longer. */
     List<JobItem> toPurge(String job, List<String> laterJobs) {
-        Set<MessageKey> spared = laterJobs.stream().flatMap(later -> trashed(later).stream()).map(Trash::key)
-                .collect(Collectors.toSet());
-        return find(trashed(job).stream().filter(item -> !spared.contains(key(item))).toList(), item -> "");
+        Set<Key> spared = keysOf(laterJobs);
+        List<JobItem> expired = trashed(job).stream().filter(item -> !spared.contains(Key.of(item))).toList();
+        List<JobItem> items = new ArrayList<>();
+        match(withIdsOf(expired), expired, UnaryOperator.identity())
+                .forEach((message, item) -> items.add(message.item(items.size(), item, "", "")));
+        return items;
+    }
+
+    private Set<Key> keysOf(List<String> jobs) {
+        return jobs.stream().flatMap(job -> trashed(job).stream()).map(Key::of).collect(Collectors.toSet());
     }
 
     private List<JobItem> trashed(String job) {
         return database.transaction(connection -> JobItems.trashed(connection, job));
     }
 
-    /** Goes by id and fingerprint, because a move or a restart of the queue manager changes a message's name. */
-    private List<JobItem> find(List<JobItem> deleted, Function<JobItem, String> target) {
-        List<JobItem> found = new ArrayList<>();
-        try (SessionGroup sessions = new SessionGroup(ports, 0)) {
-            for (List<JobItem> together : deleted.stream().collect(Collectors.groupingBy(
-                    item -> List.of(item.actor(), FailureQueue.queueManagerIdOf(item.queueKey())))).values()) {
-                Map<MessageKey, Deque<JobItem>> wanted = together.stream()
-                        .collect(Collectors.groupingBy(Trash::key, Collectors.toCollection(ArrayDeque::new)));
-                String trash = together.get(0).target();
-                PortRoute route = ports.route(together.get(0).actor(), together.get(0).queueKey());
-                scan(sessions.of(route), trash).forEach(message -> Optional
-                        .ofNullable(wanted.get(new MessageKey(message.messageId(), message.fingerprint()).undecoded()))
-                        .map(Deque::poll).ifPresent(item -> found.add(new JobItem(found.size(), message.name(),
-                                item.messageId(), item.fingerprint(), item.port(), item.actor(),
-                                FailureQueue.key(trash, route.member()), trash, trash, target.apply(item), "", 0))));
-            }
+    /** Gives each item to at most one message, in the order of the trash queue. */
+    private static Map<TrashedMessage, JobItem> match(List<TrashedMessage> messages, List<JobItem> items,
+            UnaryOperator<Key> compared) {
+        Map<Key, Deque<JobItem>> wanted = items.stream().collect(Collectors.groupingBy(
+                item -> compared.apply(Key.of(item)), Collectors.toCollection(ArrayDeque::new)));
+        Map<TrashedMessage, JobItem> found = new LinkedHashMap<>();
+        for (TrashedMessage message : messages) {
+            Optional.ofNullable(wanted.get(compared.apply(message.key()))).map(Deque::poll)
+                    .ifPresent(item -> found.put(message, item));
         }
         return found;
     }
 
-    private static MessageKey key(JobItem item) {
-        return item.key().undecoded();
+    /** Reads the trash queue with each port's credentials, and returns each message once. */
+    private List<TrashedMessage> withIdsOf(List<JobItem> items) {
+        Set<TrashedMessage> found = new LinkedHashSet<>();
+        try (SessionGroup sessions = new SessionGroup(ports, 0)) {
+            for (List<JobItem> together : items.stream().collect(Collectors.groupingBy(
+                    item -> List.of(item.actor(), Key.of(item).queueManagerId()))).values()) {
+                Set<String> ids = together.stream().map(JobItem::messageId).collect(Collectors.toSet());
+                JobItem first = together.get(0);
+                PortRoute route = ports.route(first.actor(), first.queueKey());
+                String queueKey = FailureQueue.key(first.target(), route.member());
+                scan(sessions.of(route), first.target()).filter(message -> ids.contains(message.messageId())).forEach(
+                        message -> found.add(TrashedMessage.of(queueKey, Key.of(first).queueManagerId(), message)));
+            }
+        }
+        return List.copyOf(found);
     }
 
     private static Stream<ScannedMessage> scan(QueueSession session, String queue) {

@@ -1,0 +1,40 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.console.failures.actions;
+
+import io.github.backstop.fleet.internal.journal.MessageKey;
+import io.github.backstop.fleet.internal.queues.FailureQueue;
+import io.github.backstop.fleet.internal.queues.ScannedMessage;
+
+/**
+ * A message on a trash queue.
+ *
+ * @param isLong whether its fingerprint may lack its content
+ */
+record TrashedMessage(String queueKey, String name, Key key, boolean isLong) {
+    /** What the adapter reads of a message for its fingerprint. */
+    private static final int FINGERPRINTED_BYTES = 4096;
+
+    /** Id and fingerprint, because a move or a restart of the queue manager changes a message's name. */
+    record Key(String queueManagerId, MessageKey message) {
+
+        static Key of(JobItem item) {
+            return new Key(FailureQueue.queueManagerIdOf(item.queueKey()), item.key().undecoded());
+        }
+
+        Key idOnly() {
+            return new Key(queueManagerId, new MessageKey(message.messageId(), ""));
+        }
+    }
+
+    static TrashedMessage of(String queueKey, String queueManagerId, ScannedMessage scanned) {
+        return new TrashedMessage(queueKey, scanned.name(),
+                new Key(queueManagerId, new MessageKey(scanned.messageId(), scanned.fingerprint()).undecoded()),
+                scanned.length() > FINGERPRINTED_BYTES);
+    }
+
+    /** Returns the item that takes it off the trash queue, on which the given one may have put it. */
+    JobItem item(int number, JobItem deleted, String target, String refusal) {
+        return new JobItem(number, name, deleted.messageId(), deleted.fingerprint(), deleted.port(), deleted.actor(),
+                queueKey, deleted.target(), deleted.target(), target, refusal, 0);
+    }
+}
