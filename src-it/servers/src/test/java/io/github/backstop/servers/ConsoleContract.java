@@ -103,6 +103,11 @@ abstract class ConsoleContract extends DeadLettersContract {
     }
 
     @Test
+    void largeOrdersAreFoundSinglyExportedDeletedAndBroughtBack() throws Exception {
+        new FourOrders(queues, operator).areFoundSinglyExportedDeletedAndBroughtBack();
+    }
+
+    @Test
     void aMessageIsEditedAndAnotherMoved() throws Exception {
         queues.send("REFUNDS", List.of("throw a", "throw a"));
         awaitGroup("LP.REFUNDS", 0, "IllegalArgumentException", 2);

@@ -41,7 +41,7 @@ abstract class DeadLettersContract {
             DEFINE SUB(RATES) TOPICSTR('rates') DEST(RATES)
             DEFINE QLOCAL(PARKED)
             DEFINE QLOCAL(LARGE)
-            """);
+            """ + FourOrders.DEFINITIONS);
     private final HttpClient http = HttpClient.newHttpClient();
     private ServerProcess server;
     private Path rules;

@@ -17,7 +17,7 @@ class LibertyDeadLettersIT extends ConsoleContract {
     ServerProcess start(Site site, Path rules) {
         site.move("backstop-no-rar.ear", Liberty.SERVER + "apps/backstop-no-rar.ear");
         users = site.guide("liberty/console.xml", CONSOLE, "9080", String.valueOf(http));
-        site.write("backstop.messages.edit=true\nbackstop.login.recheckSeconds=1\n",
+        site.write("backstop.messages.edit=true\nbackstop.login.recheckSeconds=1\n" + FourOrders.TRASH,
                 Liberty.SERVER + "bootstrap.properties");
         return new Liberty().start(site, "maximumRetries=\"3\"", "maximumRetries=\"3\" deadLetterRules=\"" + rules
                 + "\" deadLetterInterval=\"1\"");

@@ -13,7 +13,7 @@ class WildFlyDeadLettersIT extends ConsoleContract {
     @Override
     ServerProcess start(Site site, Path rules) {
         ServerProcess server = wildFly.launch(site, "-Dbackstop.messages.edit=true",
-                "-Dbackstop.login.recheckSeconds=1");
+                "-Dbackstop.login.recheckSeconds=1", "-D" + FourOrders.TRASH);
         users = site.directory().resolve("standalone/configuration/application-users.properties");
         wildFly.addUser(site, USER, PASSWORD, "backstop-operator");
         wildFly.addUser(site, VIEWER, PASSWORD, "backstop-viewer");
