@@ -89,7 +89,7 @@ public final class ConsoleProbe {
             MQMessage message = new MQMessage();
             message.format = CMQC.MQFMT_STRING;
             message.persistence = CMQC.MQPER_PERSISTENT;
-            message.writeString("{\"note\":\"" + "x".repeat(1000) + "\",\"order\":\"ORD-" + i + "\"}");
+            message.writeString("{\"note\":\"" + "x".repeat(6000) + "\",\"order\":\"ORD-" + i + "\"}");
             queue.put(message);
             FailureCause cause = new FailureCause("shop.Problem" + i % CAUSES, "could not book",
                     "shop.OrderBean.onMessage(OrderBean.java:3)");

@@ -25,7 +25,7 @@ import java.util.stream.Stream;
 public final class FailedMessageScaling implements Benchmark {
     private static final String HEAP = "128m";
     private static final int ALLOWED_RATIO = 2;
-    private static final int ALLOWED_FOR_TENFOLD = 15;
+    private static final int ALLOWED_FOR_TENFOLD = 12;
 
     private record Probe(int size, Process process, PrintStream requests, BufferedReader answers) {
         double measure(Figure figure) throws IOException {
@@ -80,7 +80,7 @@ public final class FailedMessageScaling implements Benchmark {
 
     private static Section measure(List<Probe> probes, Setting setting) throws IOException {
         Section section = new Section("11. Failed messages").say("The console's services without HTTP. Each size has "
-                + "a JVM with -Xmx" + HEAP + ", a port and an H2 journal. Messages have 1 KB and one of three causes.");
+                + "a JVM with -Xmx" + HEAP + ", a port and an H2 journal. Messages have 6 KB and one of three causes.");
         Table table = new Table(Stream.concat(Stream.of("messages"), probes.stream()
                 .map(probe -> String.valueOf(probe.size()))).toArray(String[]::new));
         for (Figure figure : Figure.values()) {
