@@ -48,6 +48,19 @@ final class H2Loader extends ClassLoader {
         return driver;
     }
 
+    static Class<?> type(String name) throws SQLException, ClassNotFoundException {
+        return driver().getClass().getClassLoader().loadClass(name);
+    }
+
+    /** Calls each method on the result of the one before. */
+    static Object call(Object target, String... methods) throws ReflectiveOperationException {
+        Object result = target;
+        for (String method : methods) {
+            result = result.getClass().getMethod(method).invoke(result);
+        }
+        return result;
+    }
+
     @Override
     protected Class<?> findClass(String name) throws ClassNotFoundException {
         byte[] code = files.remove(name.replace('.', '/') + ".class");

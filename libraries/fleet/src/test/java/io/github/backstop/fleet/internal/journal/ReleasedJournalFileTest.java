@@ -11,25 +11,31 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.zip.GZIPInputStream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * Opens H2 files of d5d2f5ad, which writes each commit at once: one of a server that stopped, and one of a server that
- * was killed. Each has twenty failures, an event and an action, committed one by one. Never change these files.
- */
+/** Opens H2 files of earlier releases. Each begins with twenty failures, committed one by one. Never change them. */
 class ReleasedJournalFileTest {
-    private static final Path FILES = Path.of("src/test/resources/released/d5d2f5ad");
+    private static final Path FILES = Path.of("src/test/resources/released");
     private static final int FAILURES = 20;
 
-    @ParameterizedTest
-    @ValueSource(strings = {"stopped.mv.db.gz", "killed.mv.db.gz"})
-    void everyEntryIsKeptAndMoreCanBeAdded(String file, @TempDir Path directory) throws IOException {
+    @TempDir
+    private Path directory;
+
+    private TestConsole deployOn(String file) throws IOException {
         try (InputStream in = new GZIPInputStream(Files.newInputStream(FILES.resolve(file)))) {
             Files.copy(in, directory.resolve("journal.mv.db"));
         }
-        try (TestConsole console = new TestConsole("later", new H2Store(directory, false), directory).deploy()) {
+        return new TestConsole("later", new H2Store(directory, false), directory).deploy();
+    }
+
+    /** An event and an action follow the failures. */
+    @ParameterizedTest
+    @ValueSource(strings = {"d5d2f5ad/stopped.mv.db.gz", "d5d2f5ad/killed.mv.db.gz"})
+    void everyEntryIsKeptAndMoreCanBeAdded(String file) throws IOException {
+        try (TestConsole console = deployOn(file)) {
             console.ports.event("LP.ORDERS", "BSTP0001I", "started");
             console.written();
             console.restart();
@@ -40,9 +46,33 @@ class ReleasedJournalFileTest {
                             "BSTP0753I", "deleted", "olga", "job-1", "ID:1", Optional.empty()),
                     new JournalEntry(FAILURES + 1, JournalEntry.Kind.EVENT, TestConsole.START, "one", "LP.ORDERS",
                             "BSTP0012W", "stopped", "", "", "", Optional.empty()));
-            IntStream.rangeClosed(1, FAILURES).forEach(number -> assertThat(
-                    console.journal.causes(List.of(TestConsole.key(number)))).containsValue(failure(number)));
+            assertHasTheFailures(console);
         }
+    }
+
+    /**
+     * Release 0.12.0 had begun to reuse this file's space, and was killed after it had committed 32 actions. An open
+     * transaction had deleted five failures and changed five. That release itself finds only 31 of the actions.
+     */
+    @Test
+    void aKillDuringATransactionLeavesEveryCommitAndNothingElse() throws Exception {
+        try (TestConsole console = deployOn("246ec61c/killed-in-transaction.mv.db.gz")) {
+            assertThat(console.written().history(HistoryQuery.latest(100).kinds(JournalEntry.Kind.ACTION)))
+                    .extracting(JournalEntry::messageId)
+                    .isEqualTo(IntStream.range(0, 32).mapToObj(newer -> "ID:" + (32 - newer)).toList());
+            assertHasTheFailures(console);
+
+            console.sql("delete from backstop_entry where kind = 'FAILURE'"); // no row is still locked
+            console.ports.event("LP.ORDERS", "BSTP0001I", "started");
+            console.written();
+            console.restart();
+            assertThat(console.texts()).hasSize(33).startsWith("started");
+        }
+    }
+
+    private static void assertHasTheFailures(TestConsole console) {
+        IntStream.rangeClosed(1, FAILURES).forEach(number -> assertThat(
+                console.journal.causes(List.of(TestConsole.key(number)))).containsValue(failure(number)));
     }
 
     private static JournalEntry failure(int number) {
