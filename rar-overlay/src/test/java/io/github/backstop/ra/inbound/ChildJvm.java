@@ -6,12 +6,12 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Runs a class of the tests in a JVM of its own. */
-final class ChildJvm {
+public final class ChildJvm {
 
     private ChildJvm() { }
 
     /** @param home takes the child's files: IBM's error reports, and transaction decisions */
-    static ProcessBuilder of(Class<?> main, Path home, List<String> options, String... arguments) {
+    public static ProcessBuilder of(Class<?> main, Path home, List<String> options, String... arguments) {
         List<String> words = new ArrayList<>();
         words.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         words.add("-Duser.language=" + System.getProperty("user.language"));

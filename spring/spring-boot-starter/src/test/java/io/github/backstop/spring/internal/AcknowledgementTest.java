@@ -3,10 +3,13 @@ package io.github.backstop.spring.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import jakarta.jms.Connection;
+import jakarta.jms.ConnectionFactory;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
 import jakarta.jms.MessageConsumer;
 import jakarta.jms.MessageProducer;
+import jakarta.jms.Session;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
@@ -34,6 +37,35 @@ class AcknowledgementTest {
     void aListenerWithAConsumerLosesNothingByFailing(String steps, int sent, int left) throws JMSException {
         assertLosesNothing(false, steps, sent, left);
         assertLosesNothing(true, steps, sent, left);
+    }
+
+    /** A delivery that holds a further message sends through a new connection of its own factory. */
+    @Test
+    void aProducerKeptFromAnotherFactorysListenerSendsToItsOwnQueueManager() throws JMSException {
+        try (Site first = Site.with("ORDERS"); Site second = Site.with("ORDERS");
+                Connection toFirst = Site.factory(first.queueManager.port()).createConnection()) {
+            Session ofFirst = toFirst.createSession(Session.SESSION_TRANSACTED);
+            MessageProducer kept;
+            try (Acknowledgement earlier = Acknowledgement.begin(ofFirst, Site.factory(first.queueManager.port()))) {
+                kept = earlier.watch(ofFirst).createProducer(ofFirst.createQueue("ORDERS.OUT"));
+            }
+            second.send("ORDERS", "delivered", "fetched");
+
+            ConnectionFactory other = Site.factory(second.queueManager.port());
+            try (Connection toSecond = other.createConnection();
+                    Session ofSecond = toSecond.createSession(Session.SESSION_TRANSACTED);
+                    Acknowledgement delivery = Acknowledgement.begin(ofSecond, other)) {
+                toSecond.start();
+                MessageConsumer consumer = delivery.watch(ofSecond).createConsumer(ofSecond.createQueue("ORDERS"));
+                consumer.receive().acknowledge();
+                consumer.receive();
+                kept.send(ofFirst.createTextMessage("reply"));
+            }
+            ofFirst.commit();
+
+            assertThat(second.depth("ORDERS.OUT")).isZero();
+            assertThat(first.onceEmpty("ORDERS", "ORDERS.OUT")).containsExactly("reply");
+        }
     }
 
     private static void assertLosesNothing(boolean ports, String steps, int sent, int left) throws JMSException {
