@@ -166,6 +166,16 @@ class KilledJournalTest {
         assertThat(log.lines()).filteredOn(line -> line.startsWith("BSTP0758W")).hasSize(1);
     }
 
+    @Test
+    void theEmptyFileOfAKillBeforeTheFirstWriteOpens() throws Exception {
+        store.release();
+        Files.write(Path.of(store.name()), new byte[0]);
+
+        try (Connection connection = store.connect()) {
+            assertThat(connection.isReadOnly()).isFalse();
+        }
+    }
+
     /** A scan ends by writing the header. */
     @Test
     void aFileThatWasClosedIsNotScanned() throws Exception {
