@@ -13,8 +13,8 @@
   <httpEndpoint id="defaultHttpEndpoint" host="127.0.0.1" httpPort="9080" httpsPort="-1"/>
   <keyStore id="defaultKeyStore" password="only-for-this-test"/>
   <basicRegistry>
-    <user name="alice" password="only-for-this-test"/>
-    <user name="victor" password="only-for-this-test"/>
+    <user name="alice" password="Grün§12"/>
+    <user name="victor" password="Grün§12"/>
     <group name="backstop-viewer"><member name="victor"/></group>
     <group name="backstop-operator"><member name="alice"/></group>
   </basicRegistry>

@@ -26,6 +26,7 @@ import org.postgresql.Driver;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("servers")
 class ClusterIT {
+    private static final String PASSWORD = "only-for-this-test";
 
     private static final String QUEUE = "ORDERS";
     private static final String POISON = "throw on both";
@@ -87,7 +88,7 @@ class ClusterIT {
         }
         Files.copy(Path.of(Driver.class.getProtectionDomain().getCodeSource().getLocation().toURI()),
                 site.directory().resolve("postgresql.jar"));
-        site.write("AS_ADMIN_USERPASSWORD=" + DeadLettersContract.PASSWORD, "password");
+        site.write("AS_ADMIN_USERPASSWORD=" + PASSWORD, "password");
         String commands = Files.readString(site.guide("micro/cluster.asadmin", "cluster.asadmin"))
                 + Files.readString(site.guide("payara/journal.asadmin", "journal.asadmin",
                         "localhost:portNumber=5432:databaseName=backstop:user=backstop",
@@ -99,7 +100,7 @@ class ClusterIT {
         int http = FreePorts.one();
         ServerProcess server = PayaraMicro.launch(site, site.write(commands, "all.asadmin"), http);
         return () -> Member.of(server, new ConsoleAccess(http, DeadLettersContract.USER,
-                site.write(DeadLettersContract.PASSWORD, "console-password")));
+                site.write(PASSWORD, "console-password")));
     }
 
     /** Both consoles list every failed delivery of the message that failed last, whichever server it failed on. */

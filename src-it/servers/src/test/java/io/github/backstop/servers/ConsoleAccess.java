@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.net.CookieManager;
 import java.net.URI;
+import java.net.URLEncoder;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
@@ -16,6 +17,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.json.JSONObject;
 
@@ -41,6 +44,17 @@ final class ConsoleAccess {
 
     int statusWithCookieAlone(String path) throws IOException, InterruptedException {
         return send(HttpRequest.newBuilder(URI.create(url + path)).timeout(DeadLettersContract.LONGEST)).statusCode();
+    }
+
+    /** Sends the login form as a browser does, which names no charset. Returns the status. */
+    int logInByForm() throws IOException, InterruptedException {
+        HttpRequest.Builder login =
+                HttpRequest.newBuilder(URI.create(url + "login")).timeout(DeadLettersContract.LONGEST);
+        Matcher token = Pattern.compile("name=\"token\" value=\"([^\"]+)\"").matcher(send(login).body());
+        assertThat(token.find()).as("the form's token").isTrue();
+        return send(login.header("Content-Type", "application/x-www-form-urlencoded")
+                .POST(HttpRequest.BodyPublishers.ofString("token=" + token.group(1) + "&user=" + user + "&password="
+                        + URLEncoder.encode(Files.readString(password), StandardCharsets.UTF_8)))).statusCode();
     }
 
     JSONObject json(String path) throws IOException, InterruptedException {

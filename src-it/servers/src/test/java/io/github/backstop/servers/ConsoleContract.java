@@ -146,6 +146,8 @@ abstract class ConsoleContract extends DeadLettersContract {
         "api/journal, 200, '\"available\":true'", "api/openapi.json, 200, listFailureGroups",
         "api/nothing, 404, no such route", "api/start-ports, 404, no such route",
         "api/ports/lp/a%20b+c%3B%C3%A4/history, 404, no listener port lp/a b+c;ä",
+        "messages?text=M%C3%BCller%E8%AE%A2, 200, 'value=\"Müller订\"'",
+        "port?name=%C3%A4%E8%AE%A2, 404, ä订", "api/failed-messages?port=%C3%A4%E8%AE%A2, 404, ä订",
         "api/ports/lp/messages/history, 404, no listener port lp/messages",
         "api/ports/lp/stop?_=1, 404, 'no listener port lp/stop\"'",
         "api/ports?colour=red, 400, does not apply",
@@ -165,6 +167,11 @@ abstract class ConsoleContract extends DeadLettersContract {
         HttpResponse<String> answer = operator.post("api/ports/LP.ORDERS/redrive?" + query, FORM, form);
 
         assertThat(answer.statusCode()).as(answer.body()).isEqualTo(status);
+    }
+
+    @Test
+    void theLoginFormTakesAPasswordWithAccents() throws Exception {
+        assertThat(new ConsoleAccess(httpPort(), USER, directory.resolve("password")).logInByForm()).isEqualTo(302);
     }
 
     @Test

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.TestInstance;
 @Tag("servers")
 abstract class DeadLettersContract {
     static final String USER = "alice";
-    static final String PASSWORD = "only-for-this-test";
+    static final String PASSWORD = "Grün§12";
 
     static final Duration LONGEST = Duration.ofMinutes(3);
 
