@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
@@ -25,6 +26,7 @@ public final class CommandTree {
     private static final int HELP_WIDTH = 100;
 
     private final CommandLine root;
+    private final Map<String, String> environment;
     private PrintStream rawOut;
 
     /** Creates the operator commands. {@code prompt} is null when there is no terminal. */
@@ -38,6 +40,7 @@ public final class CommandTree {
         spec.usageMessage().commandListHeading("").sectionMap()
                 .put(CommandLine.Model.UsageMessageSpec.SECTION_KEY_COMMAND_LIST, CommandGroup::commandList);
         root = new CommandLine(spec);
+        this.environment = environment;
         for (Verb verb : Verb.values()) {
             root.addSubcommand(new OperatorCommand(verb, in, () -> rawOut, environment, prompt).spec());
         }
@@ -59,6 +62,11 @@ public final class CommandTree {
                 .setParameterExceptionHandler((invalid, given) -> refuse(invalid))
                 .setExecutionStrategy(CommandTree::run);
         try {
+            Optional<String> damage = DecodedInput.damage(arguments, environment);
+            if (damage.isPresent()) {
+                root.getErr().println(damage.get());
+                return ExitCode.USAGE.number();
+            }
             return root.execute(commandFirst(arguments));
         } finally {
             root.getOut().flush();

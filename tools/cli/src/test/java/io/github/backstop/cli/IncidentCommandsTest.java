@@ -302,6 +302,22 @@ class IncidentCommandsTest {
         assertThat(command.start().getInputStream()).asString(StandardCharsets.UTF_8).contains("Привет 注文");
     }
 
+    @Test
+    void textThatTheLocaleDestroyedIsRefusedWithTheCause() {
+        assertThat(run("failed-messages --text M\ufffd\ufffdller")).isEqualTo(ExitCode.USAGE);
+        assertThat(err.toString(StandardCharsets.UTF_8)).contains("argument 3", "LC_ALL=C.UTF-8")
+                .doesNotContain("ller");
+    }
+
+    @Test
+    void aPasswordThatTheLocaleDestroyedIsRefusedWithTheCause() {
+        CommandTree command = new CommandTree("backstop", System.in, Map.of("MQ_PASSWORD", "Gr\ufffd\ufffdn"), null);
+
+        assertThat(command.execute(new PrintStream(out), new PrintStream(err), "ports"))
+                .isEqualTo(ExitCode.USAGE.number());
+        assertThat(err.toString(StandardCharsets.UTF_8)).contains("MQ_PASSWORD", "LC_ALL=C.UTF-8");
+    }
+
     private ExitCode run(String command) {
         return new BackstopCommand(new ByteArrayInputStream("new body".getBytes(StandardCharsets.UTF_8)),
                 new PrintStream(out), new PrintStream(err), environment, null).run(command.split(" "));
