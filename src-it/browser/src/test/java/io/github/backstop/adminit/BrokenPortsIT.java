@@ -225,7 +225,7 @@ class BrokenPortsIT {
                 browser.awaitText("#cut-off", "database is unavailable");
                 browser.photographForms("login-without-database");
                 browser.type("#user", ShippedServer.OPERATOR);
-                browser.type("#password", Keycloak.SECRET, Keys.ENTER);
+                browser.type("#password", AccentedPort.PASSWORD, Keys.ENTER);
                 browser.awaitText("#alone", "Only the server " + server);
                 browser.click("[data-action=stop]");
                 browser.click("dialog button[value=yes]");

@@ -38,6 +38,11 @@ class FailedPublicationIT {
             SET AUTHREC OBJTYPE(QMGR) PRINCIPAL('press') AUTHADD(CONNECT,INQ)
             SET AUTHREC PROFILE(NEWS) OBJTYPE(TOPIC) PRINCIPAL('press') AUTHADD(PUB)
             """;
+    private static final String ACCENTED_GRANTS = """
+            SET AUTHREC PROFILE(%1$s) OBJTYPE(QUEUE) PRINCIPAL('app') AUTHADD(GET,BROWSE,PUT,PASSALL,INQ)
+            SET AUTHREC PROFILE(%1$s.BOQ) OBJTYPE(QUEUE) PRINCIPAL('app') AUTHADD(GET,BROWSE,PUT,PASSALL,INQ)
+            SET AUTHREC PROFILE(%1$s) OBJTYPE(QUEUE) PRINCIPAL('press') AUTHADD(PUT)
+            """.formatted(AccentedPort.QUEUE);
 
     private Path directory;
 
@@ -48,11 +53,13 @@ class FailedPublicationIT {
                 ShippedServer server = new ShippedServer(directory.resolve("server"), queueManager.port());
                 Monitoring monitoring = new Monitoring(directory, server.port);
                 Browser browser = Browser.open(directory.resolve("browser"))) {
-            start(server, monitoring);
+            AccentedPort accented = new AccentedPort(directory, queueManager);
+            queueManager.mqsc(ACCENTED_GRANTS);
+            start(server, monitoring, accented.application());
             browser.visit(server.console());
             browser.type("#user", ShippedServer.OPERATOR);
-            browser.type("#password", Keycloak.SECRET, Keys.ENTER);
-            browser.awaitText(".heading", "3 ports, all started");
+            browser.type("#password", AccentedPort.PASSWORD, Keys.ENTER);
+            browser.awaitText(".heading", "4 ports, all started");
 
             Path outage = Files.createFile(directory.resolve("BILLING/outage"));
             publish(queueManager);
@@ -72,40 +79,52 @@ class FailedPublicationIT {
             await().until(() -> monitoring.notifications().contains("backed_out resolved NEWS.BOQ on QM1"));
             await().untilAsserted(() -> assertThat(SUBSCRIBERS).allSatisfy(name ->
                     assertThat(directory.resolve(name).resolve("booked")).hasContent("RATE-1")));
+
+            try (JMSContext sender = connect(queueManager)) {
+                accented.check(browser, server.console(), ShippedServer.OPERATOR, sender);
+            }
         }
     }
 
     private static EmbeddedQueueManager startQueueManager() throws IOException {
         String page = Files.readString(Installation.TARGET.resolve("../../../docs/reference/topics.md"));
         String recipe = page.substring(page.indexOf("## A managed subscription")).split("```", -1)[1];
-        return QuickUsers.add(EmbeddedQueueManager.named("QM1")::users, QuickUsers.line("app", "", Keycloak.SECRET),
-                QuickUsers.line("press", "", Keycloak.SECRET)).mqsc(ShippedServer.queues() + recipe + OTHER_OBJECTS)
-                .start();
+        return QuickUsers.add(EmbeddedQueueManager.named("QM1")::users,
+                QuickUsers.line("app", "", AccentedPort.PASSWORD), QuickUsers.line("press", "", Keycloak.SECRET))
+                .mqsc(ShippedServer.queues() + recipe + OTHER_OBJECTS).start();
     }
 
-    private void start(ShippedServer server, Monitoring monitoring) throws IOException {
+    private void start(ShippedServer server, Monitoring monitoring, Path checks) throws IOException {
         for (String name : SUBSCRIBERS) {
             Files.createFile(Files.createDirectory(directory.resolve(name)).resolve("booked"));
         }
-        server.set("metrics.token=" + Keycloak.SECRET, "webhook.url=" + monitoring.webhook(), "webhook.afterSeconds=1");
+        server.set("metrics.token=" + Keycloak.SECRET, "webhook.url=" + monitoring.webhook(), "webhook.afterSeconds=1",
+                "messages.edit=true");
         server.startLiberty("""
                 <resourceAdapter id="backstop">
                   <properties.backstop channel="APP" userName="app" password="%s" queueWatchInterval="5"/>
                 </resourceAdapter>
                 <application type="ejb" location="%s"/>
-                """.formatted(Keycloak.SECRET, ShopApplication.writeSubscribers(directory, "news/#", SUBSCRIBERS))
+                <application type="ejb" location="%s"/>
+                <jmsActivationSpec id="checks/%s"><properties.backstop/></jmsActivationSpec>
+                """.formatted(AccentedPort.PASSWORD, ShopApplication.writeSubscribers(directory, "news/#", SUBSCRIBERS),
+                        checks, AccentedPort.QUEUE)
                 + SUBSCRIBERS.stream()
                         .map("<jmsActivationSpec id='shop/%s'><properties.backstop/></jmsActivationSpec>"::formatted)
                         .collect(Collectors.joining()));
         server.awaitLiberty("shop");
     }
 
-    private static void publish(EmbeddedQueueManager queueManager) throws JMSException {
+    private static JMSContext connect(EmbeddedQueueManager queueManager) throws JMSException {
         MQConnectionFactory factory = new MQConnectionFactory();
         factory.setTransportType(WMQConstants.WMQ_CM_CLIENT);
         factory.setConnectionNameList("127.0.0.1(" + queueManager.port() + ")");
         factory.setChannel("APP");
-        try (JMSContext context = factory.createContext("press", Keycloak.SECRET)) {
+        return factory.createContext("press", Keycloak.SECRET);
+    }
+
+    private static void publish(EmbeddedQueueManager queueManager) throws JMSException {
+        try (JMSContext context = connect(queueManager)) {
             Incident.producer(context, "RATE-1", "currency").send(context.createTopic("news/rates"), "the krona rises");
         }
     }

@@ -10,10 +10,10 @@ import io.github.backstop.qmgr.EmbeddedQueueManager;
 import jakarta.jms.JMSContext;
 import jakarta.jms.JMSException;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.UUID;
 import java.util.regex.Matcher;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ParameterContext;
@@ -28,7 +28,7 @@ final class Installation implements AutoCloseable {
     static final String OPERATOR = "alice";
     static final String VIEWER = "victor";
 
-    private final String password = UUID.randomUUID().toString();
+    private final String password = AccentedPort.PASSWORD;
     private Browser browser;
     private EmbeddedQueueManager queueManager;
     private Network network;
@@ -74,7 +74,9 @@ final class Installation implements AutoCloseable {
     }
 
     void createUser(String name, String group) throws Exception {
-        String file = Files.writeString(TARGET.resolve("asadmin.txt"), "AS_ADMIN_USERPASSWORD=" + password).toString();
+        // asadmin reads this file as Latin-1, whatever the locale
+        String file = Files.writeString(TARGET.resolve("asadmin.txt"), "AS_ADMIN_USERPASSWORD=" + password,
+                StandardCharsets.ISO_8859_1).toString();
         server.asadmin("--passwordfile", file, "create-file-user", "--groups", group, name);
     }
 

@@ -29,6 +29,14 @@ final class PasswordLogin {
         return send(HttpRequest.newBuilder(session));
     }
 
+    /** Asks as curl does. */
+    byte[] read(String url) throws Exception {
+        HttpResponse<byte[]> answer = http.send(HttpRequest.newBuilder(URI.create(url)).header("Accept", "*/*")
+                .timeout(Program.PATIENCE).build(), HttpResponse.BodyHandlers.ofByteArray());
+        assertThat(answer.statusCode()).as(url).isEqualTo(200);
+        return answer.body();
+    }
+
     private int send(HttpRequest.Builder request) throws Exception {
         return http.send(request.timeout(Program.PATIENCE).build(), HttpResponse.BodyHandlers.discarding())
                 .statusCode();

@@ -2,6 +2,7 @@
 package io.github.backstop.adminit;
 
 import io.github.backstop.testing.FreePorts;
+import io.github.backstop.testing.WildFlyPasswords;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -72,7 +73,7 @@ final class ShippedServer implements AutoCloseable {
                     shipped("liberty.xml").replace("\"9080\"", "\"" + port + "\""));
             Files.copy(SETUP.resolve("bootstrap.properties"), server.resolve("bootstrap.properties"));
             Files.writeString(server.resolve("server.env"), "\nBACKSTOP_HOME=" + home + "\nOPERATOR_PASSWORD="
-                    + Keycloak.SECRET + "\n", StandardOpenOption.APPEND);
+                    + AccentedPort.PASSWORD + "\n", StandardOpenOption.APPEND);
         }
         Files.write(server.resolve("jvm.options"), options);
         Files.writeString(Files.createDirectories(server.resolve("configDropins/overrides")).resolve("test.xml"),
@@ -88,14 +89,15 @@ final class ShippedServer implements AutoCloseable {
         }
     }
 
-    void startWildFly() throws IOException {
+    void startWildFly(Path application) throws IOException {
         Map<String, String> environment = Map.of("JAVA_HOME", Program.JDK.toString());
         Path base = home.resolve("standalone");
         new Program(home.resolve("copy.log"), environment, "cp", "-R", WILDFLY.resolve("standalone"), base)
                 .awaitSuccess();
         new Program(home.resolve("user.log"), environment, "bash", WILDFLY.resolve("bin/add-user.sh"), "-a", "-s",
                 "-sc", base.resolve("configuration"), "-dc", base.resolve("configuration"), "-u", OPERATOR,
-                "-p", Keycloak.SECRET, "-g", "backstop-operator").awaitSuccess();
+                "-p", AccentedPort.PASSWORD, "-g", "backstop-operator").awaitSuccess();
+        WildFlyPasswords.rehash(base.resolve("configuration"), OPERATOR, AccentedPort.PASSWORD);
         int offset = port - WILDFLY_HTTP;
         program = new Program(home.resolve("server.log"), environment, Stream.concat(Stream.of("bash",
                 WILDFLY.resolve("bin/standalone.sh"), "-c", "standalone-full.xml", "-Djboss.server.base.dir=" + base,
@@ -104,7 +106,8 @@ final class ShippedServer implements AutoCloseable {
         program.awaitReady("WFLYSRV0025");
         new Program(home.resolve("cli.log"), environment, "bash", WILDFLY.resolve("bin/jboss-cli.sh"), "--connect",
                 "--controller=127.0.0.1:" + (WILDFLY_MANAGEMENT + offset), "--timeout=120000",
-                "--file=" + Files.writeString(home.resolve("wildfly.cli"), shipped("wildfly.cli"))).awaitSuccess();
+                "--file=" + Files.writeString(home.resolve("wildfly.cli"), shipped("wildfly.cli")
+                        + "deploy \"" + application + "\"\n")).awaitSuccess();
     }
 
     private String shipped(String file) throws IOException {

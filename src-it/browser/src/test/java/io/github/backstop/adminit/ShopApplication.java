@@ -2,6 +2,7 @@
 package io.github.backstop.adminit;
 
 import com.example.shop.BookingBean;
+import com.example.shop.CheckingBean;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -18,6 +19,8 @@ final class ShopApplication {
     /** The failed messages of this queue wait for a retry. */
     private static final String RETRYING = "VOUCHERS";
 
+    private static final Path WILDFLY_BINDING =
+            Path.of("../../examples/sample-bean/src/main/resources/META-INF/jboss-ejb3.xml");
 
     private ShopApplication() {
     }
@@ -33,12 +36,23 @@ final class ShopApplication {
                 + property("subscriptionName", name) + property("profile", "production") + property("retryFor", "2")));
     }
 
+    /** An application of its own, "checks", with one {@link CheckingBean} that has the name of its queue. */
+    static Path writeChecks(Path directory, String queue, String port) throws IOException {
+        return write(directory.resolve("checks.jar"), CheckingBean.class, List.of(queue), name -> bean(name,
+                CheckingBean.class, directory, property("listenerPort", port) + property("queueName", queue)
+                        + property("maximumRetries", "5")));
+    }
+
     private static Path write(Path directory, List<String> queues, Function<String, String> declaration)
             throws IOException {
-        Path file = directory.resolve("shop.jar");
-        String bean = BookingBean.class.getName().replace('.', '/') + ".class";
+        return write(directory.resolve("shop.jar"), BookingBean.class, queues, declaration);
+    }
+
+    private static Path write(Path file, Class<?> type, List<String> queues, Function<String, String> declaration)
+            throws IOException {
+        String bean = type.getName().replace('.', '/') + ".class";
         try (JarOutputStream jar = new JarOutputStream(Files.newOutputStream(file));
-                InputStream code = BookingBean.class.getResourceAsStream("/" + bean)) {
+                InputStream code = type.getResourceAsStream("/" + bean)) {
             jar.putNextEntry(new JarEntry(bean));
             code.transferTo(jar);
             describe(jar, queues, "ejb-jar", "xmlns='https://jakarta.ee/xml/ns/jakartaee' version='4.0'", declaration);
@@ -46,6 +60,8 @@ final class ShopApplication {
                     <ejb><ejb-name>%s</ejb-name><mdb-resource-adapter>
                     <resource-adapter-mid>backstop</resource-adapter-mid></mdb-resource-adapter></ejb>
                     """::formatted);
+            jar.putNextEntry(new JarEntry("META-INF/jboss-ejb3.xml"));
+            Files.copy(WILDFLY_BINDING, jar);
         }
         return file;
     }
@@ -64,14 +80,17 @@ final class ShopApplication {
     }
 
     private static String bean(String name, Path directory, String properties) {
+        return bean(name, BookingBean.class, directory, property("listenerPort", "LP." + name) + properties);
+    }
+
+    private static String bean(String name, Class<?> type, Path directory, String properties) {
         return """
                 <message-driven><ejb-name>%s</ejb-name><ejb-class>%s</ejb-class>
                 <messaging-type>jakarta.jms.MessageListener</messaging-type>
                 <transaction-type>Container</transaction-type><activation-config>%s</activation-config>
                 <env-entry><env-entry-name>directory</env-entry-name><env-entry-type>java.lang.String</env-entry-type>
                 <env-entry-value>%s</env-entry-value></env-entry></message-driven>
-                """.formatted(name, BookingBean.class.getName(), property("listenerPort", "LP." + name) + properties,
-                directory);
+                """.formatted(name, type.getName(), properties, directory);
     }
 
     private static String property(String name, String value) {

@@ -4,6 +4,7 @@ package io.github.backstop.adminit;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.backstop.qmgr.EmbeddedQueueManager;
+import jakarta.jms.JMSContext;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -25,17 +26,23 @@ class WildFlySignInIT {
                 ShippedServer server = new ShippedServer(directory.resolve("server"), queues.port());
                 Browser browser = Browser.open(directory.resolve("browser"))) {
             server.signInWith(keycloak, certificate);
-            server.set("privacy.file=" + Files.writeString(directory.resolve("privacy"), "mask pattern (DE|AT)\\d+"));
-            server.startWildFly();
+            server.set("privacy.file=" + Files.writeString(directory.resolve("privacy"),
+                    "mask pattern (DE|AT)\\d+\nallow originals"));
+            server.set("messages.edit=true");
+            AccentedPort accented = new AccentedPort(directory, queues);
+            server.startWildFly(accented.application());
             keycloak.createRealm(server.console());
             browser.acceptAnyCertificate();
 
             SignIn.throughALink(browser, server.console(), "wildfly");
 
             browser.visit(server.console());
-            browser.awaitText(".heading", "1 port, started");
+            browser.awaitText(".heading", "2 ports, all started");
             browser.awaitText("main", "BSTP2301W", "the whole match is hidden");
             browser.photographForms("overview-doubtful-mask");
+            try (JMSContext sender = Installation.connect(queues)) {
+                accented.check(browser, server.console(), ShippedServer.OPERATOR, sender);
+            }
             assertThat(server.output()).doesNotContain("BSTP2623W");
         }
     }

@@ -2,6 +2,7 @@
 package io.github.backstop.servers;
 
 import io.github.backstop.testing.FreePorts;
+import io.github.backstop.testing.WildFlyPasswords;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -67,6 +68,7 @@ final class WildFly implements Server {
         Path configuration = site.directory().resolve("standalone/configuration");
         new Command(site.directory(), "add-user", "bash", home(site).resolve("bin/add-user.sh"), "-a", "-s", "-sc",
                 configuration, "-dc", configuration, "-u", name, "-p", password, "-g", group).run();
+        WildFlyPasswords.rehash(configuration, name, password);
     }
 
     void configure(Site site, Path commands) {
