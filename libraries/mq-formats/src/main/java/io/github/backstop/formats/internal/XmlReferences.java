@@ -4,7 +4,7 @@ package io.github.backstop.formats.internal;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** XML's escapes, such as {@code &amp;}, with which IBM's client writes the values of a map or stream message. */
+/** XML's character references, with which IBM's client writes the values of a map or stream message. */
 public final class XmlReferences {
     public static final Pattern PATTERN = Pattern.compile("&(?:lt|gt|amp|apos|quot|#\\d{1,6}|#x\\p{XDigit}{1,5});");
     /** The length of the longest match of {@link #PATTERN}. */

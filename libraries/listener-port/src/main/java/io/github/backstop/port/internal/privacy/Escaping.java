@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
 enum Escaping {
     /** {@code %40} and {@code +} in a form body or a URL. */
     FORM(Pattern.compile("(?i)\\+|%[0-7][0-9a-f]|%[cd][0-9a-f]%[89ab][0-9a-f]|%e[0-9a-f](?:%[89ab][0-9a-f]){2}")),
-    /** {@code &quot;} in the value of a map message or of an XML element. */
+    /** A character reference in the value of a map message or of an XML element. */
     XML(XmlReferences.PATTERN);
 
     private final Pattern pattern;
