@@ -104,6 +104,16 @@ class ReportTest {
     }
 
     @Test
+    void beansThatEachGetAVariableShareAnEntry() throws Exception {
+        String bean = BEAN.replace("</activation-config>", TestCell.property("hostName=${mq.host}")
+                + "</activation-config>");
+
+        assertThat(input.migrate(input.write("a.jar", zip("META-INF/jboss-ejb3.xml",
+                descriptor(bean.formatted("A", "") + bean.formatted("B", "")))))).containsOnlyOnce("has hostName=")
+                .contains("MQ_LP_A_FACTORY_HOSTNAME", "2 in all: also eis/B with MQ_LP_B_FACTORY_HOSTNAME");
+    }
+
+    @Test
     void findingsThatDifferInAValueStayApart() throws Exception {
         assertThat(migrate("a.jar", "META-INF/jboss-ejb3.xml", descriptor(IntStream.of(1, 2)
                 .mapToObj(number -> BEAN.formatted("Bean" + number, "").replace("</activation-config>",
