@@ -14,6 +14,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -99,7 +100,8 @@ final class FailedCorpus {
         List<Order> found = new ArrayList<>();
         for (byte[] data : data(queue)) {
             Order order = corpus.withBody(data);
-            assertThat(data).as("%s on %s", order, queue).isEqualTo(backedOut.get(order));
+            assertThat(Arrays.mismatch(data, backedOut.get(order))).as("first wrong byte of order %d", order.number())
+                    .isNegative();
             found.add(order);
         }
         return found;

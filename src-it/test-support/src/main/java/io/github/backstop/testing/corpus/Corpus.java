@@ -6,9 +6,12 @@ import io.github.backstop.testing.corpus.Form.Header;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
+import java.util.concurrent.ConcurrentHashMap;
 
 /** Generates orders from a seed. */
 public final class Corpus {
@@ -30,6 +33,7 @@ public final class Corpus {
 
     private final Random random;
     private final List<Order> orders = new ArrayList<>();
+    private final Map<Order, List<byte[]>> bodies = new ConcurrentHashMap<>();
 
     private Corpus(long seed) {
         random = new Random(seed);
@@ -69,8 +73,17 @@ public final class Corpus {
 
     /** Returns the order with whose body the bytes end. */
     public Order withBody(byte[] data) {
-        return orders.stream().filter(order -> order.isBodyOf(data)).findFirst()
-                .orElseThrow(() -> unknown(new String(data, StandardCharsets.UTF_8)));
+        for (Order order : orders) {
+            if (bodies.computeIfAbsent(order, Order::bodies).stream().anyMatch(body -> endsWith(data, body))) {
+                return order;
+            }
+        }
+        throw unknown(new String(data, StandardCharsets.UTF_8));
+    }
+
+    private static boolean endsWith(byte[] data, byte[] end) {
+        return data.length >= end.length
+                && Arrays.equals(data, data.length - end.length, data.length, end, 0, end.length);
     }
 
     private static AssertionError unknown(String text) {

@@ -2,7 +2,7 @@
 package io.github.backstop.testing.corpus;
 
 import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
+import java.util.List;
 
 /**
  * One message of the corpus.
@@ -27,15 +27,10 @@ public record Order(int number, Envelope envelope, Form form, String document, S
         return Orders.data(this);
     }
 
-    /** Returns whether the bytes end with its body, which a move by IBM's client may have converted to UTF-8. */
-    public boolean isBodyOf(byte[] data) {
-        return endsWith(data, body())
-                || (form.body().isText() && endsWith(data, form.body().write(document, StandardCharsets.UTF_8)));
-    }
-
-    private static boolean endsWith(byte[] data, byte[] end) {
-        return data.length >= end.length
-                && Arrays.equals(data, data.length - end.length, data.length, end, 0, end.length);
+    /** Returns its body as sent, and as a move by IBM's client may have converted it. */
+    List<byte[]> bodies() {
+        return form.body().isText() ? List.of(body(), form.body().write(document, StandardCharsets.UTF_8))
+                : List.of(body());
     }
 
     public String exceptionText() {
