@@ -51,7 +51,7 @@ final class KeptHandle implements Synchronization {
 
     /** The caller reads or does local work, which must not end with a stateless bean that only opened the session. */
     void noteReliance(Lease holder) {
-        if (!owner.equals(lists.runningComponent())) {
+        if (!owner.isOfSameBean(lists.runningComponent())) {
             holder.noteRelianceElsewhere();
         }
     }

@@ -29,7 +29,7 @@ final class KeptHandles {
      */
     void takeOver(Lease lease) {
         Optional<Unlisted> unlisted = lists.unlist(lease.managed());
-        if (unlisted.isPresent() || (lease.physical().mode() == Mode.NONE && lists.runningComponent().isEjb())) {
+        if (unlisted.isPresent() || (lease.physical().mode() == Mode.NONE && lists.runningComponent().isInEjb())) {
             KeptHandle kept = new KeptHandle(lease, unlisted, lists, this);
             lease.keep(kept);
             byOwner.merge(kept.owner(), List.of(kept), KeptHandles::both);
@@ -62,7 +62,7 @@ final class KeptHandles {
         return local != null && local.isReturnPostponed();
     }
 
-    /** Payara drops a stateless bean's list after each call, and the marker with it, so nothing reports its end. */
+    /** Payara drops the list of a stateless bean or a singleton after each call, so no marker reports its end. */
     void closeOrphans() {
         byOwner.forEach((owner, handles) -> {
             if (lists.isDestroyed(owner)) {

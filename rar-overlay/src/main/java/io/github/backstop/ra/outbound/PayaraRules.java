@@ -19,7 +19,8 @@ import java.util.Optional;
  * So does a first lease that shares the transaction's connection, or that no component has taken.
  * <li>With XA, a pinned lease that shares a kept connection holds that handle too. Without XA, a kept handle returns
  * as soon as its transaction needs a second session, unless it is pinned.
- * <li>A stateless bean's end shows at the pool's next allocation. Its handle stays if another component reads on it.
+ * <li>The end of a stateless bean or a singleton shows at the pool's next allocation. Its handle stays if another
+ * component reads on it.
  * <li>If a private name is missing, there are no kept handles. A lease outside a transaction then closes after each
  * call, before Payara could enlist it, unless it is pinned or has local work.
  * </ul>

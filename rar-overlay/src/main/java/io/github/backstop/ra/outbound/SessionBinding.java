@@ -258,8 +258,9 @@ final class SessionBinding {
             failure.initCause(e);
             throw failure;
         }
-        if (factory.isAfterCompletion(transaction)) {
-            DeliveryEnd.schedule(this::releaseIfIdle); // the server may not return this lease with a discarded bean
+        // The server may not return such a lease with a discarded bean, and the next transaction takes another anyway.
+        if (factory.isAfterCompletion(transaction) || (transaction.exists() && !isEnlisted())) {
+            DeliveryEnd.schedule(this::releaseIfIdle);
         }
         if (closed) {
             leases.close(); // another thread closed the session meanwhile

@@ -9,8 +9,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 
 /**
  * Finds a session the pooled connection for each transaction. A lease closes when the session does, when it cannot
- * serve the session's next call, and at the end of the delivery that has opened the session, unless that has a reader
- * or local work. {@link PoolRules} has what differs between servers.
+ * serve the session's next call, and at the end of a delivery that has opened the session or could not enlist the
+ * lease, unless the session has a reader or local work. {@link PoolRules} has what differs between servers.
  */
 final class SessionLeases {
     private record Held(Lease lease, ThreadTransaction leasedIn) { }

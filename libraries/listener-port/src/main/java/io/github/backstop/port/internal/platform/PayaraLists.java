@@ -46,8 +46,25 @@ public final class PayaraLists {
      */
     public record Unlisted(Object entry, Set<Runnable> atOwnersEnd, List<Set<Runnable>> atCallersEnds) { }
 
-    /** The owner of a list: an EJB instance, or one call of a singleton, a task or a servlet. */
-    public record Component(Object identity, boolean isEjb) {
+    /**
+     * The owner of a list: an EJB instance, or one call of a singleton, a task or a servlet.
+     *
+     * @param ejbContext of the instance or the singleton; null outside an EJB
+     */
+    public record Component(Object identity, Object ejbContext) {
+        public boolean isInEjb() {
+            return ejbContext != null;
+        }
+
+        /** Unlike {@link #equals}, this also holds for two calls of one singleton. */
+        public boolean isOfSameBean(Component other) {
+            return equals(other) || (isInEjb() && ejbContext == other.ejbContext);
+        }
+
+        private boolean isEjbInstance() {
+            return isInEjb() && identity == ejbContext;
+        }
+
         @Override
         public boolean equals(Object other) {
             return other instanceof Component component && component.identity == identity;
@@ -126,8 +143,8 @@ public final class PayaraLists {
     }
 
     private List<Set<Runnable>> markCallers(Object running, Object entry) {
-        return PayaraCalls.all().filter(call -> call != running && componentOf(call).isEjb()).map(this::listOf)
-                .filter(Objects::nonNull).map(list -> markerIn(list, entry).tasks()).toList();
+        return PayaraCalls.all().filter(call -> call != running && componentOf(call).isEjbInstance())
+                .map(this::listOf).filter(Objects::nonNull).map(list -> markerIn(list, entry).tasks()).toList();
     }
 
     /** May be null. */
@@ -185,13 +202,13 @@ public final class PayaraLists {
 
     private Component componentOf(Object call) {
         Object context = Members.read(contextOfCall, call);
-        boolean isEjb = context != null && Members.call(keeperOfList, call) == context;
-        return new Component(isEjb ? context : call, isEjb);
+        boolean keepsList = context != null && Members.call(keeperOfList, call) == context;
+        return new Component(keepsList ? context : call, context);
     }
 
-    /** Only a session bean shows that. */
+    /** Only a session bean shows that, which may be a singleton. */
     public boolean isDestroyed(Component component) {
-        return component.isEjb() && Members.call(beanOfContext, component.identity()) == null;
+        return component.isInEjb() && Members.call(beanOfContext, component.ejbContext()) == null;
     }
 
     /** The allocator of an entry that has no connection, and says that it takes part in no transaction. */
