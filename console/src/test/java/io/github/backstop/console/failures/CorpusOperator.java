@@ -6,11 +6,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.backstop.dlq.QueueWork;
 import io.github.backstop.fleet.internal.queues.Action;
+import io.github.backstop.testing.corpus.Failure;
 import io.github.backstop.testing.corpus.Order;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.stream.Stream;
@@ -67,12 +70,15 @@ final class CorpusOperator {
     private void checkCausesAndOrigins() {
         List<FailedMessage> rows = incident.list(MessageQuery.ALL);
         assertThat(rows).extracting(failed::orderOf).containsExactlyInAnyOrderElementsOf(present);
+        Map<String, Failure> groups = new HashMap<>();
         for (FailedMessage row : rows) {
             Order order = failed.orderOf(row);
             assertThat(row.resendTarget()).as("origin of %s", order)
                     .isEqualTo(FailedCorpus.hasOrigin(order) ? order.owner() : "");
             if (FailedCorpus.hasFailure(order)) {
                 assertThat(row.detail()).as("cause of %s", order).contains(order.exceptionText());
+                assertThat(groups.computeIfAbsent(row.cause().variantId(), id -> order.failure()))
+                        .as("group of %s", order).isEqualTo(order.failure());
             } else {
                 assertThat(row.cause().isKnown()).as("cause of %s", order).isFalse();
             }
