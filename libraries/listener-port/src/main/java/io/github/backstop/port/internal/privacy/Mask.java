@@ -19,7 +19,8 @@ interface Mask {
     }
 
     static Mask emailAddresses() {
-        return pattern(
-                Pattern.compile("(?<![\\p{L}\\d._%+-])[\\p{L}\\d._%+-]++@[\\p{L}\\d-]++(?:\\.[\\p{L}\\d-]++)++"));
+        // Read as EBCDIC, ORDER|SKU has @ and a dot between accented letters. No domain consists of those alone.
+        return pattern(Pattern.compile("(?<![\\p{L}\\d._%+-])[\\p{L}\\d._%+-]++@(?![\u00c0-\u00ff.-]++(?![\\p{L}\\d]))"
+                + "[\\p{L}\\d-]++(?:\\.[\\p{L}\\d-]++)++"));
     }
 }

@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
+import java.util.stream.Stream;
 
 /** Reads the rules, one on each line. */
 final class PrivacyFile {
@@ -90,6 +91,8 @@ final class PrivacyFile {
     private void addPorts(String names) {
         List.of(SEPARATOR.split(names)).forEach(this::addPort);
         hiddenPorts.addAll(namesWithSpaces(names));
+        // A full-width comma may be part of a name too.
+        Stream.of(names.split("[\\s,]+")).filter(name -> COMMA.matcher(name).find()).forEach(hiddenPorts::add);
     }
 
     /** A space may separate two names or be part of one, so the words between two commas also count as a whole. */

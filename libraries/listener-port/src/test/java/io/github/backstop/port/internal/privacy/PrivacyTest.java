@@ -120,6 +120,20 @@ class PrivacyTest {
     }
 
     @Test
+    void asciiTextIsNoAddressInEbcdic() throws IOException {
+        Privacy privacy = rules("mask email-addresses");
+        byte[] record = "ORDER|SKU-4711|DE".getBytes(UTF_8);
+
+        assertThat(privacy.body(record, UTF_8)).isEqualTo(record);
+        assertThat(privacy.text("j\u00fc@\u00f6l.de \u5f20@\u4f8b.\u4e2d\u56fd")).isEqualTo("******** ******");
+    }
+
+    @Test
+    void aPortsNameMayHaveAnIdeographicComma() throws IOException {
+        assertThat(rules("hide port \u6ce8\u6587\u3001\u8acb\u6c42").hides("\u6ce8\u6587\u3001\u8acb\u6c42")).isTrue();
+    }
+
+    @Test
     void masksExceptionsBeforeTheyAreCutOrLogged() throws IOException {
         rules(RULES);
         Exception thrown = new IllegalStateException("x".repeat(1008) + " " + CARD, new IOException(CARD));
