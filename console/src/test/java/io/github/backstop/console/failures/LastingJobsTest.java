@@ -104,6 +104,18 @@ class LastingJobsTest extends Incident {
         assertThat(bodies("OTHER")).singleElement().asString().startsWith("order 2");
     }
 
+    /** Past 19 traits, a fingerprint changes when a later release can decode the body. */
+    @Test
+    void anUndoNamesAMessageThatAgreesInItsIdAndBody() throws Exception {
+        System.setProperty(TRASH_QUEUE, "OTHER");
+        sender.put("BOQ", Sender.text("order"));
+        JobStatus delete = run(request(DELETE, EVERYTHING, ""));
+        journal.database().transaction(connection -> Sql.update(connection,
+                "update backstop_job_item set fingerprint = fingerprint || '.0123456789abcdef'"));
+
+        assertThat(end(jobs.undo(delete.id(), OPERATOR)).refused()).isOne();
+    }
+
     @Test
     void anUndoLeavesWhatAnotherJobDeletedInItsPlace() throws Exception {
         System.setProperty(TRASH_QUEUE, "OTHER");

@@ -83,10 +83,9 @@ final class Trash {
 
         Set<JobItem> restored = Set.copyOf(found.values());
         List<JobItem> unexplained = planned.stream().filter(item -> !restored.contains(item)).toList();
-        Set<Key> exact = unexplained.stream().map(Key::of).collect(Collectors.toSet());
-        List<TrashedMessage> doubtful = new ArrayList<>(kept.stream()
-                .filter(message -> !found.containsKey(message) && (message.isLong() || exact.contains(message.key())))
-                .toList());
+        Set<Key> bodies = unexplained.stream().map(Key::of).map(Key::idAndBody).collect(Collectors.toSet());
+        List<TrashedMessage> doubtful = new ArrayList<>(kept.stream().filter(message -> !found.containsKey(message))
+                .filter(message -> message.isLong() || bodies.contains(message.key().idAndBody())).toList());
         if (!doubtful.isEmpty()) {
             Set<Key> ofOthers = keysOf(otherJobs);
             doubtful.removeIf(message -> ofOthers.contains(message.key()));

@@ -21,6 +21,10 @@ record TrashedMessage(String queueKey, String name, Key key, boolean isLong) {
             return new Key(FailureQueue.queueManagerIdOf(item.queueKey()), item.key().undecoded());
         }
 
+        Key idAndBody() {
+            return new Key(queueManagerId, new MessageKey(message.messageId(), message.bodyHash()));
+        }
+
         Key idOnly() {
             return new Key(queueManagerId, new MessageKey(message.messageId(), ""));
         }
