@@ -15,6 +15,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.NoSuchElementException;
@@ -114,6 +115,17 @@ class MessageSearchTest extends Incident {
         assertThat(List.of("ID:", "414", "QM1", shared))
                 .allSatisfy(text -> assertThat(list(MessageQuery.ALL.withContent("", "", text))).isEmpty());
         assertThatThrownBy(() -> byIds("id:", "")).hasMessage("messageId has nothing after ID:.");
+    }
+
+    @Test
+    void aSendersOwnBinaryCorrelationIdIsFoundByItsDigits() throws Exception {
+        String guid = "550e8400e29b41d4a716446655440000";
+        MQMessage message = Sender.text("order");
+        message.correlationId = Arrays.copyOf(HexFormat.of().parseHex(guid), 24);
+        sender.put("BOQ", message, Sender.text("order"));
+
+        assertThat(list(MessageQuery.ALL.withContent("", "", guid))).hasSize(1);
+        assertThat(list(MessageQuery.ALL.withContent("", "", "ID:"))).isEmpty();
     }
 
     @Test

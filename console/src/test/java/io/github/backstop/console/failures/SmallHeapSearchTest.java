@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.github.backstop.console.failures.service.FailureServices;
+import io.github.backstop.fleet.internal.jmx.PortRefusedException;
 import io.github.backstop.fleet.internal.journal.Journal;
 import io.github.backstop.fleet.internal.queues.Action;
 import io.github.backstop.qmgr.EmbeddedQueueManager;
@@ -13,6 +14,8 @@ import io.github.backstop.ra.BackstopResourceAdapter;
 import io.github.backstop.ra.server.TestBean;
 import io.github.backstop.ra.server.TestServer;
 import io.github.backstop.testing.JvmOptions;
+import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -52,7 +55,8 @@ class SmallHeapSearchTest {
 
             String leftOut = "The search left out 1 message that it cannot read whole: ID:"
                     + HexFormat.of().formatHex(largest);
-            assertThat(output).contains("search: DONE 2 " + leftOut, "job: DONE 2 " + leftOut);
+            assertThat(output).contains("search: DONE 2 " + leftOut, "export: " + leftOut,
+                    "job: DONE 2 " + leftOut);
             assertThat(queueManager.queue("BOQ").depth()).isOne();
         }
     }
@@ -62,7 +66,8 @@ class SmallHeapSearchTest {
         List<String> command = new ArrayList<>(List.of(java.toString(), "-Xmx256m", "-XX:+ExitOnOutOfMemoryError",
                 "-Duser.language=en", "-Duser.home=" + home));
         if (!privacy.isEmpty()) {
-            command.add("-Dbackstop.privacy.file=" + Files.writeString(home.resolve("privacy"), privacy));
+            command.add("-Dbackstop.privacy.file=" + Files.writeString(home.resolve("privacy"),
+                    privacy + "\nallow originals"));
         }
         command.addAll(List.of(JvmOptions.QUICK_START.split(" ")));
         command.addAll(List.of("-cp", System.getProperty("java.class.path"), Child.class.getName(),
@@ -101,15 +106,20 @@ class SmallHeapSearchTest {
             adapter.endpointActivation(TestBean.forgetful("bean", (message, transaction) -> { }), spec);
         }
 
-        private static void searchAndDelete(FailureServices services) {
+        private static void searchAndDelete(FailureServices services) throws IOException {
             MessageQuery query = MessageQuery.ALL.withContent("", "Adams", "");
             MessagePage page = await().atMost(Duration.ofMinutes(2)).until(
                     () -> services.messages().page(query, "", 10, Incident.OPERATOR),
-                    found -> found.search().orElseThrow().state() != JobState.RUNNING);
+                    answer -> answer.search().orElseThrow().state() != JobState.RUNNING);
             SearchProgress search = page.search().orElseThrow();
             System.out.println("search: " + search.state() + " " + page.total() + " " + search.problem());
-            String id = services.jobs().start(Incident.request(Action.DELETE,
-                    new Selection.Matching(query, Optional.empty()), ""), Incident.OPERATOR).id();
+            Selection found = new Selection.Matching(query, Optional.empty());
+            try {
+                services.contents().export(found, "backstop", OutputStream.nullOutputStream(), Incident.OPERATOR);
+            } catch (PortRefusedException incomplete) {
+                System.out.println("export: " + incomplete.getMessage());
+            }
+            String id = services.jobs().start(Incident.request(Action.DELETE, found, ""), Incident.OPERATOR).id();
             JobStatus job = await().atMost(Duration.ofMinutes(2))
                     .until(() -> services.jobs().status(id), status -> status.state() != JobState.RUNNING);
             System.out.println("job: " + job.state() + " " + job.done() + " " + job.note());

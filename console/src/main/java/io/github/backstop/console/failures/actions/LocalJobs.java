@@ -43,8 +43,9 @@ final class LocalJobs {
     }
 
     JobStatus start(JobDefinition job, JobPosition start, JobLog log) {
-        return run(new BulkJob(job, start, job.operator(),
-                "started a " + job.name() + " of " + Counted.messages(job.total()), log, context));
+        String opening = "started a " + job.name() + " of " + Counted.messages(job.total())
+                + (start.note().isEmpty() ? "" : ". " + start.note());
+        return run(new BulkJob(job, start, job.operator(), opening, log, context));
     }
 
     /** @param opening the first line of this run's audit */

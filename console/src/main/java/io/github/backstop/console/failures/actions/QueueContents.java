@@ -12,6 +12,7 @@ import io.github.backstop.console.failures.index.TrackedQueue;
 import io.github.backstop.console.failures.query.SelectedMessages;
 import io.github.backstop.console.failures.query.Selector;
 import io.github.backstop.console.privacy.Originals;
+import io.github.backstop.fleet.internal.jmx.PortRefusedException;
 import io.github.backstop.fleet.internal.journal.Journal;
 import io.github.backstop.fleet.internal.journal.MessageKey;
 import io.github.backstop.fleet.internal.queues.MessageContent;
@@ -118,6 +119,9 @@ public final class QueueContents implements MessageContents {
                     count++;
                 }
             }
+        }
+        if (!selected.leftOut().isEmpty()) {
+            throw new PortRefusedException(selected.leftOut()); // the file must not look complete
         }
         return count;
     }

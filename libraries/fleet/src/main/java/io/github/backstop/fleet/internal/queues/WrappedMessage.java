@@ -9,7 +9,6 @@ import java.time.format.DateTimeParseException;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Set;
 
 /** A JMS message as a port behind a wrapped adapter describes it. Its properties stand in for MQ's headers. */
@@ -57,17 +56,16 @@ record WrappedMessage(ListenerPortMXBean.Content read) {
         boolean hasProperty = read.headers().containsKey(property[0])
                 && (property.length == 1 || header(property[0]).equals(property[1]));
         return (filter.property().isEmpty() || hasProperty) && contains(body, filter.body())
-                && (contains(filter.textInBody() ? body : "", filter.text()) || inHeaders(filter.text()));
+                && (contains(filter.textInBody() ? body : "", filter.text())
+                        || read.headers().keySet().stream().anyMatch(name -> inHeader(name, filter.text())));
     }
 
-    private boolean inHeaders(String text) {
-        for (Map.Entry<String, String> header : read.headers().entrySet()) {
-            boolean isId = ID_HEADERS.contains(header.getKey()) || IdSearch.isId(header.getValue());
-            if (isId ? IdSearch.matches(header.getValue(), text) : contains(header.getValue(), text)) {
-                return true;
-            }
+    private boolean inHeader(String name, String text) {
+        String value = header(name);
+        if (ID_HEADERS.contains(name)) {
+            return IdSearch.matches(value, text);
         }
-        return false;
+        return IdSearch.isId(value) ? IdSearch.matchesReference(value, text) : contains(value, text);
     }
 
     private static boolean contains(String text, String part) {

@@ -9,12 +9,14 @@ public final class IdSearch {
     private static final String PREFIX = "id:";
     /** IBM MQ spends so many digits on "AMQ " and the queue manager's name. */
     private static final int SHARED_START = 32;
-    private static final Pattern MQ_ID = Pattern.compile("(?i)ID:[0-9a-f]{48}(-[0-9a-f]+)?");
+    private static final Pattern MQ_ID = Pattern.compile("(?i)ID:[0-9a-f]{48}");
+    /** "AMQ ", and on z/OS "CSQ ". */
+    private static final Pattern GENERATED = Pattern.compile("414d5120|c3e2d840");
 
     private IdSearch() {
     }
 
-    /** Tells an id of IBM MQ, such as a reply's CorrelId, from a text that an application chose. */
+    /** Tells a binary id of IBM MQ from a text. */
     public static boolean isId(String value) {
         return MQ_ID.matcher(value).matches();
     }
@@ -24,6 +26,13 @@ public final class IdSearch {
         String whole = plain(id);
         String wanted = plain(text);
         return wanted.length() > SHARED_START ? whole.startsWith(wanted) : !whole.isEmpty() && whole.equals(wanted);
+    }
+
+    /** For a CorrelId or a property. Only a reply's begins as all others do; a sender's own may be any digits. */
+    public static boolean matchesReference(String id, String text) {
+        String whole = plain(id);
+        return GENERATED.matcher(whole).lookingAt() ? matches(id, text)
+                : !plain(text).isEmpty() && whole.contains(plain(text));
     }
 
     private static String plain(String id) {
