@@ -34,7 +34,7 @@ public final class Advice {
                 + "with " + edits.root() + ", copy it there, and " + edits.installation()
                 + (plan.origin().type() == Origin.Type.WILDFLY && !plan.applications().isEmpty()
                         ? ". Deploy the applications of edited-apps/" : "")
-                + ". It has " + edits.files().keySet() + " with passwords, and needs no secrets.env"));
+                + ". edited/ has " + edits.files().keySet() + " with any passwords, and needs no secrets.env"));
         clientChanges(plan).forEach(text -> lines.add("BSTP2420I " + text));
         if (plan.namespace() == Namespace.JAVAX) {
             lines.add("BSTP2406I the files are for javax: install backstop-javax.rar on Open Liberty or WildFly 26, "
