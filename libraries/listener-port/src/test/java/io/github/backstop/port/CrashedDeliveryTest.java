@@ -14,6 +14,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -68,7 +69,8 @@ class CrashedDeliveryTest {
     @SuppressWarnings("FutureReturnValueIgnored") // the delivery never ends
     void theFirstStepOfAnOrderlyStopDeletesTheNoteOfARunningDelivery(String step) {
         PortFixture fixture = startAfter(0);
-        assertThat(reachesBean(fixture, "slow", 2)).isTrue();
+        assertThat(CompletableFuture.supplyAsync(() -> reachesBean(fixture, "slow", 2),
+                task -> new Thread(task).start()).join()).isTrue();
         assertThat(notes).isNotEmptyDirectory();
 
         switch (step) {

@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** One JVM with one port, whose beans and group members each read a queue. It can be stopped, killed and started. */
@@ -66,6 +67,8 @@ final class SimulatedServer {
     /** Closes the port, lets its deliveries end, and starts again after that time. */
     void restart(Duration down) {
         if (port != null) {
+            // The deliveries run on this thread, and a stop from there would be their doing.
+            CompletableFuture.runAsync(port.outages().record().crashes()::applicationStops).join();
             port.close();
             work.runAll();
             port = null;

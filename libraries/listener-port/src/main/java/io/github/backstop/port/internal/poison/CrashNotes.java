@@ -51,7 +51,8 @@ public final class CrashNotes {
         void with(Path file, IOException cause);
     }
 
-    private record Running(MessageKey message, long turnEnds, Thread thread) { }
+    /** @param stopped whether its application has begun to stop */
+    private record Running(MessageKey message, long turnEnds, Thread thread, boolean stopped) { }
 
     private final Optional<Path> directory;
     private final AtomicLong turn;
@@ -121,7 +122,8 @@ public final class CrashNotes {
         } else if (before > 0 && turn.getAndUpdate(ends -> ends <= now ? turnEnds : ends) > now) {
             return Decision.WAIT;
         }
-        running.put(delivery, new Running(message, before > 0 ? turnEnds : Long.MIN_VALUE, Thread.currentThread()));
+        running.put(delivery, new Running(message, before > 0 ? turnEnds : Long.MIN_VALUE, Thread.currentThread(),
+                false));
         directory.ifPresent(in -> write(in, message, before + 1));
         return Decision.DELIVER;
     }
@@ -148,14 +150,27 @@ public final class CrashNotes {
 
     /**
      * The application stops in an orderly way, so the JVM may end in these deliveries through no fault of theirs. One
-     * that has called {@code System.exit} is the cause of that stop, and keeps its note.
+     * that stops the application itself, or has called {@code System.exit}, is the cause and still counts. The stop's
+     * first step decides, because a container may take the later ones on other threads.
      */
     public void applicationStops() {
-        running.forEach((delivery, noted) -> {
-            if (!isExiting(noted.thread())) {
-                end(delivery);
+        // atomic, so that no note is written after its delivery's end has deleted it
+        running.keySet().forEach(delivery -> running.computeIfPresent(delivery, (same, noted) -> {
+            if (!noted.stopped() && noted.thread() != Thread.currentThread() && !isExiting(noted.thread())) {
+                excuse(noted.message());
             }
-        });
+            return new Running(noted.message(), noted.turnEnds(), noted.thread(), true);
+        }));
+    }
+
+    /** Keeps only the crashes before this delivery. */
+    private void excuse(MessageKey message) {
+        int before = crashes.getOrDefault(message, 0);
+        if (before == 0) {
+            forget(message);
+        } else {
+            directory.ifPresent(in -> write(in, message, before));
+        }
     }
 
     private static boolean isExiting(Thread thread) {

@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -69,6 +70,42 @@ class CrashNotesTest {
         assertThat(notes.suspects("ID:01")).isFalse();
         assertThat(files()).isEmpty();
         assertThat(troubles).isEmpty();
+    }
+
+    /** As System.exit(SpringApplication.exit(context)) does. A container may finish its stop on another thread. */
+    @Test
+    void aDeliveryThatStopsItsApplicationCountsAsACrash() {
+        for (int exit = 0; exit < 3; exit++) {
+            CrashNotes notes = start();
+            notes.begin("delivery", KILLER);
+            notes.applicationStops();
+            CompletableFuture.runAsync(notes::applicationStops).join();
+        }
+
+        assertThat(start().begin("delivery", KILLER)).isEqualTo(Decision.MOVE);
+    }
+
+    @Test
+    void anOrderlyStopNeitherAddsACrashNorErasesOne() {
+        for (int crash = 0; crash < 3; crash++) {
+            CrashNotes stopped = start();
+            assertThat(stopped.begin("delivery", KILLER)).isEqualTo(Decision.DELIVER);
+            CompletableFuture.runAsync(stopped::applicationStops).join();
+            assertThat(start().begin("delivery", KILLER)).isEqualTo(Decision.DELIVER);
+        }
+
+        assertThat(start().begin("delivery", KILLER)).isEqualTo(Decision.MOVE);
+    }
+
+    @Test
+    void aDeliveryThatReturnsAfterAStopLeavesNoNote() throws IOException {
+        start().begin("delivery", KILLER);
+        CrashNotes notes = start();
+        notes.begin("delivery", KILLER);
+        notes.applicationStops();
+        notes.end("delivery");
+
+        assertThat(files()).isEmpty();
     }
 
     @Test
