@@ -3,7 +3,9 @@ package io.github.backstop.fleet.internal.watch;
 
 import io.github.backstop.fleet.internal.journal.JournalUnavailableException;
 import io.github.backstop.fleet.internal.journal.SharedDatabase;
+import io.github.backstop.fleet.internal.member.FleetPort;
 import io.github.backstop.fleet.internal.member.FleetView;
+import io.github.backstop.fleet.internal.member.PortFigures;
 import io.github.backstop.fleet.internal.ports.PortsReading;
 import io.github.backstop.fleet.internal.watch.Trouble.Kind;
 import io.github.backstop.port.internal.status.Condition;
@@ -30,9 +32,10 @@ final class Alerts {
      * This server has seen the change since then, and ignores its absence until the second time.
      *
      * @param waitedOn the servers on which an ordered port waited; their waits add up only while they fail alone
+     * @param first    that port's counters at the first of those waits
      */
     private record Observation(Change change, String action, Instant since, Instant heldUntil,
-            Optional<Witnesses> waitedOn) {
+            Optional<Witnesses> waitedOn, Optional<PortFigures> first) {
     }
 
     /** What this server has reported without the database, and when. */
@@ -66,7 +69,7 @@ final class Alerts {
         Map<Trouble.Key, Trouble> judged = troubles.judge(view, here.ports(), shared, reported, successes);
         observed.keySet().removeIf(key -> !stillCounts(key, judged.containsKey(key), view, now));
         lastJudged = judged.keySet();
-        judged.forEach((key, trouble) -> observed.put(key, observe(trouble, reported.get(key), now)));
+        judged.forEach((key, trouble) -> observed.put(key, observe(trouble, reported.get(key), view, now)));
         // Ends come first, so that a trouble that begins at the same time has the last word.
         List<Trouble> steady = judged.values().stream().filter(trouble -> isSteady(trouble, now))
                 .sorted(Comparator.comparing(Trouble::present)).toList();
@@ -97,12 +100,17 @@ final class Alerts {
         if (seen.waitedOn().isEmpty()) {
             return true;
         }
-        return view.allPorts().stream().filter(port -> port.name().equals(key.subject()))
-                .anyMatch(port -> new PausedServers(port, view.self(), seen.waitedOn().get()).failAlone(isJudged));
+        return portOf(key, view).filter(port -> seen.first().isPresent()
+                && new PausedServers(port, view.self(), seen.waitedOn().get()).failAlone(isJudged, seen.first().get()))
+                .isPresent();
+    }
+
+    private static Optional<FleetPort> portOf(Trouble.Key key, FleetView view) {
+        return view.allPorts().stream().filter(port -> port.name().equals(key.subject())).findFirst();
     }
 
     /** @param reported null if it is not reported */
-    private Observation observe(Trouble trouble, Alert reported, Instant now) {
+    private Observation observe(Trouble trouble, Alert reported, FleetView view, Instant now) {
         Change change = Change.of(trouble, reported);
         Observation before = observed.get(trouble.key());
         boolean goesOn = before != null && change == before.change()
@@ -116,9 +124,11 @@ final class Alerts {
         boolean waits = kind == Kind.PAUSED && change == Change.BEGAN
                 && trouble.condition().equals(Optional.of(Condition.RETRYING));
         boolean recurs = waits || (comesAndGoes && (change == Change.BEGAN || change.isRepetition()));
+        Optional<PortFigures> first = goesOn && before.first().isPresent() ? before.first()
+                : portOf(trouble.key(), view).filter(port -> waits).map(FleetPort::figures);
         return new Observation(change, trouble.action(), goesOn ? before.since() : now,
                 recurs ? now.plus(settings.after().multipliedBy(GAP_FACTOR)) : now,
-                waits ? Optional.of(trouble.witnesses()) : Optional.empty());
+                waits ? Optional.of(trouble.witnesses()) : Optional.empty(), first);
     }
 
     /** Returns whether the trouble has differed from its record in the same way for long enough. */

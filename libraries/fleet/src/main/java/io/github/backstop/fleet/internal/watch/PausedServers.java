@@ -3,6 +3,7 @@ package io.github.backstop.fleet.internal.watch;
 
 import io.github.backstop.fleet.internal.member.Doubt;
 import io.github.backstop.fleet.internal.member.FleetPort;
+import io.github.backstop.fleet.internal.member.PortFigures;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -36,14 +37,17 @@ record PausedServers(FleetPort port, String self, Witnesses recorded) {
     }
 
     /**
-     * Returns whether one of them has not committed since, while another server has.
+     * Returns whether one of them has not committed since, while another server has. A move shows that the port
+     * waited for poison, which says nothing about a server.
      *
      * @param again whether the port is held up again, which must then be a pause of that server
+     * @param first the port's counters at the first wait; another server has until the next wait to add a commit
      */
-    boolean failAlone(boolean again) {
-        boolean anotherCommits = with(Set.of(Doubt.PAUSED, Doubt.OPEN, Doubt.LAPSED)).count() < port.servers();
+    boolean failAlone(boolean again, PortFigures first) {
+        boolean anotherCommits = with(Set.of(Doubt.PAUSED, Doubt.OPEN, Doubt.LAPSED)).count() < port.servers()
+                && (!again || port.figures().committed() > first.committed());
         Set<Doubt> doubts = again ? Set.of(Doubt.PAUSED) : Set.of(Doubt.PAUSED, Doubt.OPEN);
-        return anotherCommits && !recordedWith(doubts).isEmpty();
+        return anotherCommits && port.figures().moved() == first.moved() && !recordedWith(doubts).isEmpty();
     }
 
     private List<String> recordedWith(Set<Doubt> doubts) {

@@ -56,6 +56,8 @@ public final class SimulatedPort implements SimulatedPortMXBean {
     public int lifetime;
     /** The class of the exception that pauses it. */
     public String exception = "java.sql.SQLException";
+    /** Whether a short wait ends with the move of its message. */
+    public boolean poison;
     private final Map<String, String> status = new HashMap<>();
     private Fault fault = Fault.NONE;
     private long faultSince;
@@ -63,6 +65,7 @@ public final class SimulatedPort implements SimulatedPortMXBean {
     private long startedAt;
     private long committed;
     private long rolledBack;
+    private long moved;
     private long active;
     private long retrying;
     private long failing;
@@ -73,6 +76,9 @@ public final class SimulatedPort implements SimulatedPortMXBean {
         now = second;
         if (starting || status.getOrDefault("state", "STOPPED").equals("STOPPED")) {
             startedAt = now;
+        }
+        if (poison && "RETRYING".equals(status.get("condition"))) {
+            moved++;
         }
         boolean slow = DELIVERING.contains(present) && now < startedAt + firstDelivery;
         faultSince = present != fault || starting || slow ? now : faultSince;
@@ -199,6 +205,11 @@ public final class SimulatedPort implements SimulatedPortMXBean {
     @Override
     public long getRolledBack() {
         return rolledBack;
+    }
+
+    @Override
+    public long getMoved() {
+        return moved;
     }
 
     @Override

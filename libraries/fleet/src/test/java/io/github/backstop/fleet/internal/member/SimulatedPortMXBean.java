@@ -20,6 +20,8 @@ public interface SimulatedPortMXBean {
 
     long getRolledBack();
 
+    long getMoved();
+
     long getActiveSessions();
 
     long getFailingCount();

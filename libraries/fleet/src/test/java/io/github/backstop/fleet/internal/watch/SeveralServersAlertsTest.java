@@ -53,6 +53,19 @@ class SeveralServersAlertsTest extends SimulatedAlerts {
         assertThat(texts(300)).isEmpty();
     }
 
+    /** Both servers have committed before, and b then gets nothing but poison. */
+    @ParameterizedTest
+    @CsvSource({"NONE_AND_IDLE, true", "NONE, true", "NONE_AND_IDLE, false"})
+    void norDoThoseThatEndInAMoveOrWhileNoServerCommits(Fault ofA, boolean moved) throws JMException {
+        fleet.pass(30);
+        fleet.faults.put("a", ofA);
+        fleet.pass(30);
+        serverB.port.poison = moved;
+        fleet.faults.put("b", Fault.SHORT_WAITS);
+
+        assertThat(texts(300)).isEmpty();
+    }
+
     @Test
     void norDoThoseOfDifferentServers() throws JMException {
         fleet.boot("c", 0, 0);
