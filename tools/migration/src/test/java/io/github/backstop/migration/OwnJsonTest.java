@@ -49,6 +49,12 @@ class OwnJsonTest {
     }
 
     @Test
+    void anEjbJarAloneIsToldToGoIntoAnEar() throws Exception {
+        assertThat(input.migrate(input.write("a.jar", zip(Sender.class, JSONPropertyIgnore.class))))
+                .contains("pack the jar into an EAR, with org.json in its lib").doesNotContain("of the EAR");
+    }
+
+    @Test
     void aWarIsToldItsSettingWhichTheNewDescriptorsThenKeep() throws Exception {
         String setting = "<class-loader delegate=\"false\"/>";
         assertThat(war("<class-loader delegate='true'/>")).contains(setting + " in WEB-INF/glassfish-web.xml");

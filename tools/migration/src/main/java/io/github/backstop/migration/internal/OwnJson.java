@@ -51,13 +51,19 @@ public final class OwnJson {
             int web = path.indexOf("WEB-INF/");
             if (!preferOwnClasses.contains(web < 0 ? "" : path.substring(0, web))) {
                 changes.add(new Change(Set.of(TargetServer.PAYARA), archive, "has its own org.json, but gets the "
-                        + "adapter's version; to keep yours, put " + (web < 0
-                        ? "<classloading-delegate>false</classloading-delegate> in META-INF/glassfish-application.xml "
-                                + "of the EAR"
-                        : "<class-loader delegate=\"false\"/> in WEB-INF/glassfish-web.xml")
-                        + ", and migrate again").whenCalled());
+                        + "adapter's version; to keep yours, " + step(path) + ", and migrate again").whenCalled());
             }
         });
         return changes;
+    }
+
+    private static String step(String path) {
+        if (path.contains("WEB-INF/")) {
+            return "put <class-loader delegate=\"false\"/> in WEB-INF/glassfish-web.xml";
+        }
+        String setting = "put <classloading-delegate>false</classloading-delegate> in "
+                + "META-INF/glassfish-application.xml of ";
+        return path.isEmpty() ? "pack the jar into an EAR, with org.json in its lib directory, " + setting + "that EAR"
+                : setting + "the EAR";
     }
 }
