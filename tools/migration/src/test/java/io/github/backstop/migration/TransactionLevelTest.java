@@ -102,6 +102,16 @@ class TransactionLevelTest {
                 cell.written("wildfly.cli"), cell.written("liberty-server.xml"));
     }
 
+    @ParameterizedTest
+    @CsvSource({"LocalTransaction, true", "NoTransaction, false"})
+    void onlyLocalTransactionsWarnOfACrashBetweenTwoCommits(String level, boolean warns) throws Exception {
+        String report = input.migrate(input.write("a.xml", wildFly(level)), "--ear",
+                input.write("a.jar", zip(Sender.class)));
+
+        assertThat(report).contains("the bindings and resources named in BSTP0705I");
+        assertThat(report.contains("can repeat a send")).isEqualTo(warns);
+    }
+
     @Test
     void factoriesOfSeveralAdaptersKeepTheirOwnLevels() throws Exception {
         input.migrate(input.write("a.cli", CLI.formatted("a", "NoTransaction") + CLI.formatted("b", "XATransaction")

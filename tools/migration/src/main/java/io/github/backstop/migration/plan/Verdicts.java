@@ -32,7 +32,6 @@ import java.util.stream.Stream;
 final class Verdicts {
     /** Findings about a resource that keep it from working. Whether the others matter, only the user knows. */
     private static final Set<Kind> BREAKING = Set.of(Kind.VALUE_NOT_ALLOWED, Kind.NOT_FOUND, Kind.BINDINGS_TRANSPORT);
-    private static final Set<Kind> CARRIED_OVER = Set.of(Kind.AUTHENTICATION_ALIAS, Kind.TRANSACTIONS);
     private static final List<String> NEVER_CHECKED = List.of("names that code computes or reads from outside the "
             + "archive", "the code of well-known frameworks", "whether the queues and databases accept its users");
 
@@ -121,7 +120,7 @@ final class Verdicts {
                 .map(module -> Kind.APPLICATION);
         List<String> ids = Stream.concat(ofModules, used.stream().flatMap(name -> resources.findings.about(name)
                 .stream())
-                .map(Finding::kind).filter(kind -> !CARRIED_OVER.contains(kind) && !BREAKING.contains(kind)))
+                .map(Finding::kind).filter(kind -> kind != Kind.AUTHENTICATION_ALIAS && !BREAKING.contains(kind)))
                 .map(Kind::id).distinct().sorted().toList();
         if (!ids.isEmpty()) {
             all.add("whether it depends on the bindings and resources named in " + String.join(", ", ids));
