@@ -97,8 +97,10 @@ class LastingJobsTest extends Incident {
         JobStatus delete = run(request(DELETE, EVERYTHING, ""));
         journal.database().transaction(connection -> Sql.update(connection, damage));
 
-        JobStatus undo = end(jobs.undo(delete.id(), OPERATOR));
+        JobStatus started = jobs.undo(delete.id(), OPERATOR);
+        JobStatus undo = end(started);
 
+        assertThat(started.note()).isEqualTo("This undo leaves 1 message on the trash queue.");
         assertThat(undo).extracting(JobStatus::total, JobStatus::done, JobStatus::refused).containsExactly(3, 2, 1);
         assertThat(undo.note()).contains(last, "queue-work move");
         assertThat(bodies("OTHER")).singleElement().asString().startsWith("order 2");

@@ -22,7 +22,7 @@ record JobPosition(JobState state, int done, int gone, int refused, int processe
         return start(job, items, "");
     }
 
-    /** @param note what the selection left out */
+    /** @param note what the job is known to leave out */
     static JobPosition start(JobDefinition job, List<JobItem> items, String note) {
         return start(job.total() - items.size(), 0, note);
     }
