@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.console.failures.actions;
 
-import io.github.backstop.console.failures.actions.TrashedMessage.Key;
+import io.github.backstop.console.failures.actions.TrashedMessage.Identity;
 import io.github.backstop.fleet.internal.jmx.PortRefusedException;
 import io.github.backstop.fleet.internal.journal.SharedDatabase;
 import io.github.backstop.fleet.internal.queues.ContentFilter;
@@ -75,7 +75,7 @@ final class Trash {
         List<TrashedMessage> kept = withIdsOf(planned);
         List<JobItem> deleted = trashed(job);
         Map<TrashedMessage, JobItem> found = match(kept, deleted, UnaryOperator.identity());
-        Set<Key> withTwin = kept.stream().filter(message -> message.isLong() && !found.containsKey(message))
+        Set<Identity> withTwin = kept.stream().filter(message -> message.isLong() && !found.containsKey(message))
                 .map(TrashedMessage::key).collect(Collectors.toSet());
         List<JobItem> items = new ArrayList<>();
         found.forEach((message, item) -> items.add(message.item(items.size(), item, item.source(),
@@ -83,30 +83,31 @@ final class Trash {
 
         Set<JobItem> restored = Set.copyOf(found.values());
         List<JobItem> unexplained = planned.stream().filter(item -> !restored.contains(item)).toList();
-        Set<Key> bodies = unexplained.stream().map(Key::of).map(Key::idAndBody).collect(Collectors.toSet());
+        Set<Identity> bodies = unexplained.stream().map(Identity::of).map(Identity::idAndBody)
+                .collect(Collectors.toSet());
         List<TrashedMessage> doubtful = new ArrayList<>(kept.stream().filter(message -> !found.containsKey(message))
                 .filter(message -> message.isLong() || bodies.contains(message.key().idAndBody())).toList());
         if (!doubtful.isEmpty()) {
-            Set<Key> ofOthers = keysOf(otherJobs);
+            Set<Identity> ofOthers = keysOf(otherJobs);
             doubtful.removeIf(message -> ofOthers.contains(message.key()));
         }
-        match(doubtful, unexplained, Key::idOnly).forEach((message, item) ->
+        match(doubtful, unexplained, Identity::idOnly).forEach((message, item) ->
                 items.add(message.item(items.size(), item, item.source(), NO_RECORD + BY_HAND)));
         return items;
     }
 
     /** Returns the items of a final delete. It spares what was restored, deleted again, and is to be kept longer. */
     List<JobItem> toPurge(String job, List<String> laterJobs) {
-        Set<Key> spared = keysOf(laterJobs);
-        List<JobItem> expired = trashed(job).stream().filter(item -> !spared.contains(Key.of(item))).toList();
+        Set<Identity> spared = keysOf(laterJobs);
+        List<JobItem> expired = trashed(job).stream().filter(item -> !spared.contains(Identity.of(item))).toList();
         List<JobItem> items = new ArrayList<>();
         match(withIdsOf(expired), expired, UnaryOperator.identity())
                 .forEach((message, item) -> items.add(message.item(items.size(), item, "", "")));
         return items;
     }
 
-    private Set<Key> keysOf(List<String> jobs) {
-        return jobs.stream().flatMap(job -> trashed(job).stream()).map(Key::of).collect(Collectors.toSet());
+    private Set<Identity> keysOf(List<String> jobs) {
+        return jobs.stream().flatMap(job -> trashed(job).stream()).map(Identity::of).collect(Collectors.toSet());
     }
 
     private List<JobItem> trashed(String job) {
@@ -115,9 +116,9 @@ final class Trash {
 
     /** Gives each item to at most one message, in the order of the trash queue. */
     private static Map<TrashedMessage, JobItem> match(List<TrashedMessage> messages, List<JobItem> items,
-            UnaryOperator<Key> compared) {
-        Map<Key, Deque<JobItem>> wanted = items.stream().collect(Collectors.groupingBy(
-                item -> compared.apply(Key.of(item)), Collectors.toCollection(ArrayDeque::new)));
+            UnaryOperator<Identity> compared) {
+        Map<Identity, Deque<JobItem>> wanted = items.stream().collect(Collectors.groupingBy(
+                item -> compared.apply(Identity.of(item)), Collectors.toCollection(ArrayDeque::new)));
         Map<TrashedMessage, JobItem> found = new LinkedHashMap<>();
         for (TrashedMessage message : messages) {
             Optional.ofNullable(wanted.get(compared.apply(message.key()))).map(Deque::poll)
@@ -131,13 +132,14 @@ final class Trash {
         Set<TrashedMessage> found = new LinkedHashSet<>();
         try (SessionGroup sessions = new SessionGroup(ports, 0)) {
             for (List<JobItem> together : items.stream().collect(Collectors.groupingBy(
-                    item -> List.of(item.actor(), Key.of(item).queueManagerId()))).values()) {
+                    item -> List.of(item.actor(), Identity.of(item).queueManagerId()))).values()) {
                 Set<String> ids = together.stream().map(JobItem::messageId).collect(Collectors.toSet());
                 JobItem first = together.get(0);
                 PortRoute route = ports.route(first.actor(), first.queueKey());
                 String queueKey = FailureQueue.key(first.target(), route.member());
-                scan(sessions.of(route), first.target()).filter(message -> ids.contains(message.messageId())).forEach(
-                        message -> found.add(TrashedMessage.of(queueKey, Key.of(first).queueManagerId(), message)));
+                String queueManagerId = Identity.of(first).queueManagerId();
+                scan(sessions.of(route), first.target()).filter(message -> ids.contains(message.messageId()))
+                        .forEach(message -> found.add(TrashedMessage.of(queueKey, queueManagerId, message)));
             }
         }
         return List.copyOf(found);

@@ -10,29 +10,29 @@ import io.github.backstop.fleet.internal.queues.ScannedMessage;
  *
  * @param isLong whether its fingerprint may lack its content
  */
-record TrashedMessage(String queueKey, String name, Key key, boolean isLong) {
+record TrashedMessage(String queueKey, String name, Identity key, boolean isLong) {
     /** What the adapter reads of a message for its fingerprint. */
     private static final int FINGERPRINTED_BYTES = 4096;
 
     /** Id and fingerprint, because a move or a restart of the queue manager changes a message's name. */
-    record Key(String queueManagerId, MessageKey message) {
+    record Identity(String queueManagerId, MessageKey message) {
 
-        static Key of(JobItem item) {
-            return new Key(FailureQueue.queueManagerIdOf(item.queueKey()), item.key().undecoded());
+        static Identity of(JobItem item) {
+            return new Identity(FailureQueue.queueManagerIdOf(item.queueKey()), item.key().undecoded());
         }
 
-        Key idAndBody() {
-            return new Key(queueManagerId, new MessageKey(message.messageId(), message.bodyHash()));
+        Identity idAndBody() {
+            return new Identity(queueManagerId, new MessageKey(message.messageId(), message.bodyHash()));
         }
 
-        Key idOnly() {
-            return new Key(queueManagerId, new MessageKey(message.messageId(), ""));
+        Identity idOnly() {
+            return new Identity(queueManagerId, new MessageKey(message.messageId(), ""));
         }
     }
 
     static TrashedMessage of(String queueKey, String queueManagerId, ScannedMessage scanned) {
         return new TrashedMessage(queueKey, scanned.name(),
-                new Key(queueManagerId, new MessageKey(scanned.messageId(), scanned.fingerprint()).undecoded()),
+                new Identity(queueManagerId, new MessageKey(scanned.messageId(), scanned.fingerprint()).undecoded()),
                 scanned.length() > FINGERPRINTED_BYTES);
     }
 
