@@ -15,6 +15,8 @@ import io.github.backstop.formats.StructureOutput;
 import io.github.backstop.port.policy.Fingerprint;
 import io.github.backstop.requeue.JmsTraits;
 import jakarta.jms.JMSContext;
+import jakarta.jms.JMSException;
+import jakarta.jms.Message;
 import java.nio.ByteOrder;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
@@ -22,8 +24,11 @@ import java.sql.PreparedStatement;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What IBM's client gives the bean is the judge of what the console shows, finds and writes. */
 class CodePageMessagesTest extends Incident {
@@ -78,11 +83,34 @@ class CodePageMessagesTest extends Incident {
     }
 
     @Test
+    @Tag("slow")
     void aDeadLetterHasItsCause() throws Exception {
         queueManager.mqsc("ALTER QLOCAL(ORDERS) BOQNAME('')");
 
         assertThat(failAll("DLQ")).map(FailedMessage::detail).zipSatisfy(texts(),
                 (detail, text) -> assertThat(detail).contains(text));
+    }
+
+    /** IBM's client refuses a message whose MQRFH2 has an emoji that is not written by its number. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    @Tag("slow")
+    void aMessageWithAnEmojiCanBeReceivedAfterThePortHasMovedIt(boolean details) throws Exception {
+        failure = body -> new IllegalStateException("no 👍");
+        activate("ORDERS", spec -> {
+            spec.setMaximumRetries("5");
+            spec.setBackoutThreshold("1");
+            spec.setFailureDetails(String.valueOf(details));
+        });
+        sender.put("ORDERS", Sender.jms("ORDERS", "<mood>&#x1f600;</mood>", "body"));
+        awaitDepth("BOQ", 1);
+
+        try (JMSContext context = connect()) {
+            Message moved = context.createConsumer(context.createQueue("BOQ")).receiveNoWait();
+            assertThat(moved).isNotNull();
+            assertThat(moved.getStringProperty("mood")).isEqualTo("😀");
+            assertThat(moved.getStringProperty("backstop_message")).isEqualTo(details ? "no 👍" : null);
+        }
     }
 
     @Test
@@ -95,6 +123,7 @@ class CodePageMessagesTest extends Incident {
     }
 
     @Test
+    @Tag("slow")
     void propertiesInUtf16AreBigEndianInALittleEndianHeaderToo() throws Exception {
         byte[] folder = "<usr><name>Müller</name></usr>".getBytes(StandardCharsets.UTF_16BE);
         MQMessage message = Sender.message("MQHRF2", 1208, StructureOutput
@@ -118,10 +147,7 @@ class CodePageMessagesTest extends Incident {
         rules.set("mask field pin");
         stoppedPort("ORDERS");
         String customer = "O'Brien & <Söhne> \"订单\" 😀";
-        MQConnectionFactory factory = new MQConnectionFactory();
-        factory.setTransportType(WMQConstants.WMQ_CM_CLIENT);
-        factory.setConnectionNameList("127.0.0.1(" + queueManager.port() + ")");
-        try (JMSContext context = factory.createContext()) {
+        try (JMSContext context = connect()) {
             // The search reads 8,192 characters at a time.
             for (int padding = 8100; padding < 8180; padding += 20) {
                 context.createProducer().send(context.createQueue("BOQ"), Map.<String, Object>of(
@@ -137,6 +163,7 @@ class CodePageMessagesTest extends Incident {
     }
 
     @Test
+    @Tag("slow")
     void aSearchInAnotherCodePageConfirmsNoMaskedValue() throws Exception {
         rules.set("mask card-numbers");
         stoppedPort("ORDERS");
@@ -151,6 +178,7 @@ class CodePageMessagesTest extends Incident {
 
     /** Releases before 0.13.0 read this text with a yen sign, and stored its checksum with the job. */
     @Test
+    @Tag("slow")
     void aDeleteOfAnEarlierReleaseCanBeUndone() throws Exception {
         System.setProperty(TRASH_QUEUE, "OTHER");
         stoppedPort("ORDERS");
@@ -168,6 +196,13 @@ class CodePageMessagesTest extends Incident {
 
         assertThat(rewritten).isOne();
         assertThat(end(jobs.undo(delete.id(), OPERATOR)).done()).isOne();
+    }
+
+    private JMSContext connect() throws JMSException {
+        MQConnectionFactory factory = new MQConnectionFactory();
+        factory.setTransportType(WMQConstants.WMQ_CM_CLIENT);
+        factory.setConnectionNameList("127.0.0.1(" + queueManager.port() + ")");
+        return factory.createContext();
     }
 
     private static String textTrait(String text) {

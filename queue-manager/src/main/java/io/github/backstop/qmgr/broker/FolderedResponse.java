@@ -5,6 +5,7 @@ import io.github.backstop.formats.DataRepresentation;
 import io.github.backstop.formats.Format;
 import io.github.backstop.formats.RulesAndFormattingHeader2;
 import io.github.backstop.formats.StructureOutput;
+import io.github.backstop.formats.internal.XmlReferences;
 import io.github.backstop.qmgr.broker.CommandError.Detail;
 import io.github.backstop.qmgr.broker.CommandOutcome.Completion;
 import java.nio.ByteOrder;
@@ -54,7 +55,6 @@ final class FolderedResponse {
     }
 
     private static String element(String name, String text) {
-        return '<' + name + '>' + text.replace("&", "&amp;").replace("<", "&lt;").replace(">", "&gt;") + "</" + name
-                + '>';
+        return '<' + name + '>' + XmlReferences.encode(text) + "</" + name + '>';
     }
 }

@@ -3,6 +3,7 @@ package io.github.backstop.qmgr.pubsub;
 
 import io.github.backstop.formats.NameValueString;
 import io.github.backstop.formats.PcfParameter;
+import io.github.backstop.formats.internal.XmlReferences;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.StringJoiner;
@@ -32,7 +33,7 @@ record PublicationProperties(String topic, String userData, boolean retained, Qu
 
     private String first(String tag, String before, String after) {
         return tags.rest().stream().filter(each -> !each.own() && each.name().equals(tag)).findFirst()
-                .map(each -> before + escaped(each.value()) + after).orElse("");
+                .map(each -> before + XmlReferences.encode(each.value()) + after).orElse("");
     }
 
     /** RFH2; of the application's own tags those that may be the name of an element. */
@@ -108,26 +109,6 @@ record PublicationProperties(String topic, String userData, boolean retained, Qu
     }
 
     private static String element(String name, String text) {
-        return '<' + name + '>' + escaped(text) + "</" + name + '>';
-    }
-
-    /** Characters outside the basic plane by their number, as the client itself writes them. */
-    private static String escaped(String text) {
-        StringBuilder escaped = new StringBuilder();
-        text.codePoints().forEach(point -> {
-            switch (point) {
-                case '&' -> escaped.append("&amp;");
-                case '<' -> escaped.append("&lt;");
-                case '>' -> escaped.append("&gt;");
-                default -> {
-                    if (Character.isBmpCodePoint(point)) {
-                        escaped.appendCodePoint(point);
-                    } else {
-                        escaped.append("&#x").append(Integer.toHexString(point)).append(';');
-                    }
-                }
-            }
-        });
-        return escaped.toString();
+        return '<' + name + '>' + XmlReferences.encode(text) + "</" + name + '>';
     }
 }

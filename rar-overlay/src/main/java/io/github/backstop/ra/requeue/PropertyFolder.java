@@ -2,6 +2,7 @@
 package io.github.backstop.ra.requeue;
 
 import io.github.backstop.formats.NameValue;
+import io.github.backstop.formats.internal.XmlReferences;
 import java.util.HexFormat;
 
 /** Writes one folder of an MQRFH2 as IBM's client does. */
@@ -58,8 +59,7 @@ final class PropertyFolder {
     }
 
     static String escaped(String value) {
-        return value.replace("&", "&amp;").replace("<", "&lt;").replace(">", "&gt;").replace("\"", "&quot;")
-                .replace("'", "&apos;");
+        return XmlReferences.encode(value).replace("\"", "&quot;").replace("'", "&apos;");
     }
 
     boolean isEmpty() {

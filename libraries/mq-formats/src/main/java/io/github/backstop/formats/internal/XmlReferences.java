@@ -4,13 +4,29 @@ package io.github.backstop.formats.internal;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** XML's character references, with which IBM's client writes the values of a map or stream message. */
+/** XML's character references, with which IBM's client writes properties and the values of a map or stream. */
 public final class XmlReferences {
     public static final Pattern PATTERN = Pattern.compile("&(?:lt|gt|amp|apos|quot|#\\d{1,6}|#x\\p{XDigit}{1,5});");
     /** The length of the longest match of {@link #PATTERN}. */
     public static final int LONGEST = 9;
 
     private XmlReferences() {
+    }
+
+    /**
+     * Escapes an element's text. A character beyond the basic plane, such as an emoji, is written by its number: IBM's
+     * client does the same, and cannot read a message whose MQRFH2 has one as it is.
+     */
+    public static String encode(String text) {
+        StringBuilder escaped = new StringBuilder();
+        text.replace("&", "&amp;").replace("<", "&lt;").replace(">", "&gt;").codePoints().forEach(point -> {
+            if (Character.isBmpCodePoint(point)) {
+                escaped.appendCodePoint(point);
+            } else {
+                escaped.append("&#x").append(Integer.toHexString(point)).append(';');
+            }
+        });
+        return escaped.toString();
     }
 
     /** Replaces each reference with its character. The text may be a fragment, or no XML at all. */
