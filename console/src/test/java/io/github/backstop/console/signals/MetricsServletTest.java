@@ -49,6 +49,16 @@ class MetricsServletTest {
     }
 
     @Test
+    void aPortsNameMayHaveAnyCharacter() throws Exception {
+        new FakePort("Aufträge & 订单 '\\~ 😀", "STARTED").with("Delivered", 42L).in(server);
+        Http http = Http.get("/metrics", null);
+
+        new MetricsServlet(ports, () -> Scrapes.HEALTHY_JOURNAL).doGet(http.request(), http.response());
+
+        assertThat(http.body.toString()).contains("deliveries_total{port=\"Aufträge & 订单 '\\\\~ 😀\"} 42\n");
+    }
+
+    @Test
     void exactlyOneStateOfAPortIsSet() throws Exception {
         new FakePort("orders", "RECOVERING").in(server);
 

@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.io.ObjectOutputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.Charset;
+import java.util.stream.Collectors;
 
 /** How each type of JMS message holds a document, as IBM's page "JMS message body" describes it. */
 public enum Body {
@@ -49,8 +50,11 @@ public enum Body {
         return message.getBody(String.class);
     }
 
+    /** As IBM's client, which cannot read a header that has an emoji in any other form. */
     static String escape(String text) {
-        return text.replace("&", "&amp;").replace("<", "&lt;").replace(">", "&gt;").replace("'", "&apos;");
+        return text.replace("&", "&amp;").replace("<", "&lt;").replace(">", "&gt;").replace("'", "&apos;").codePoints()
+                .mapToObj(point -> Character.isBmpCodePoint(point) ? Character.toString(point)
+                        : "&#x" + Integer.toHexString(point) + ";").collect(Collectors.joining());
     }
 
     private static byte[] serialize(String document) {

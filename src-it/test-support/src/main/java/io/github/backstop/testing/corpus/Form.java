@@ -7,7 +7,8 @@ import java.nio.charset.Charset;
 public record Form(Body body, CodePage codePage, Header header) {
 
     public enum CodePage {
-        UTF_8(1208, "UTF-8"), EBCDIC(37, "IBM037"), UTF_16(1200, "UTF-16BE");
+        UTF_8(1208, "UTF-8"), EBCDIC(37, "IBM037"), UTF_16(1200, "UTF-16BE"), JAPANESE(943, "x-IBM943C"),
+        CHINESE(1392, "GB18030");
 
         final int ccsid;
         private final String charset;

@@ -6,7 +6,8 @@ import java.util.List;
 /** The texts of the corpus that people would write. */
 public final class Words {
     /** Some have the same length, and one begins with another. */
-    public static final List<String> CUSTOMERS = List.of("Adams", "Baker", "Clark", "Davis", "Adamson", "Evans");
+    public static final List<String> CUSTOMERS = List.of("Müller", "Möller", "Müllerová", "订单公司", "檜山 籠池",
+            "José 😀", "O'Brien & Sons", "EU\\north~2");
 
     private Words() {
     }

@@ -88,6 +88,19 @@ class WebhookTest {
     }
 
     @Test
+    void aPortAndACauseInAnyLanguageArriveWhole() {
+        String port = "Aufträge & 订单";
+        String cause = "O'Brien 檜山 C:\\in a~b 😀";
+        Outbox outbox = outbox();
+        add(outbox, Notification.json(new Trouble(new Trouble.Key(Trouble.Kind.STOPPED, port), true, port,
+                "Port " + port + " was stopped.", cause, 0), "one", "https://console.example/", NOW));
+        outbox.send(NOW);
+
+        assertThat(chat.accepted.get(0).values()).contains(Json.createValue(port), Json.createValue(cause),
+                Json.createValue("https://console.example/port?name=Auftr%C3%A4ge+%26+%E8%AE%A2%E5%8D%95"));
+    }
+
+    @Test
     void teamsGetsACardBesideTheUsualFields() {
         assertThat(receivedAt("/workflows/1/triggers/manual/paths/invoke?api-version=1&sig=s"))
                 .containsAllEntriesOf(json(BODY)).containsAllEntriesOf(json("""
