@@ -21,6 +21,8 @@ final class BodySearch {
     /** Senders of bytes rarely declare their code page. */
     private static final List<Charset> GUESSES = Stream.of("UTF-8", "IBM037").filter(Charset::isSupported)
             .map(Charset::forName).toList();
+    /** Java's serialization writes an emoji as two characters of three bytes each. */
+    private static final Charset SERIALIZED = Charset.forName("CESU-8");
     private static final Set<String> ESCAPED_TYPES = Set.of("jms_map", "jms_stream");
 
     private BodySearch() {
@@ -30,8 +32,10 @@ final class BodySearch {
         Optional<Charset> declared = message.charset();
         Stream<Charset> guesses = declared.isPresent() && message.isText() ? Stream.empty() : GUESSES.stream();
         ByteBuffer body = searchable(message.body(), declared.orElse(StandardCharsets.UTF_8));
-        boolean escaped = ESCAPED_TYPES.contains(message.properties().getOrDefault("mcd.Msd", ""));
-        return Stream.concat(declared.stream(), guesses).distinct()
+        String type = message.properties().getOrDefault("mcd.Msd", "");
+        boolean escaped = ESCAPED_TYPES.contains(type);
+        Stream<Charset> serialized = type.equals("jms_object") ? Stream.of(SERIALIZED) : Stream.empty();
+        return Stream.concat(Stream.concat(declared.stream(), guesses), serialized).distinct()
                 .anyMatch(charset -> contains(body.duplicate(), charset, escaped, fold(text)));
     }
 
