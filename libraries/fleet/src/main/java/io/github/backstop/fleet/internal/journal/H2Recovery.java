@@ -28,10 +28,8 @@ final class H2Recovery {
     /** Does nothing to a file that is locked, unreadable or read-only, since the connection that follows says why. */
     static void run(String file) throws SQLException {
         try {
-            Object store;
-            try {
-                store = open(file);
-            } catch (InvocationTargetException lockedOrUnreadable) {
+            Object store = open(file);
+            if (store == null) {
                 return;
             }
             try {
@@ -49,12 +47,17 @@ final class H2Recovery {
         }
     }
 
+    /** Returns null if the file is locked or unreadable. */
     private static Object open(String file) throws SQLException, ReflectiveOperationException {
         Class<?> type = H2Loader.type("org.h2.mvstore.MVStore$Builder");
         // Without "retry:", an interrupt would make the file look unreadable.
         Object builder = type.getMethod("fileName", String.class)
                 .invoke(type.getConstructor().newInstance(), "retry:" + file);
-        return H2Loader.call(builder, "autoCommitDisabled", "open");
+        try {
+            return H2Loader.call(builder, "autoCommitDisabled", "open");
+        } catch (InvocationTargetException lockedOrUnreadable) {
+            return null;
+        }
     }
 
     private static boolean wasClosedCleanly(Object fileStore) throws ReflectiveOperationException {
@@ -100,6 +103,9 @@ final class H2Recovery {
         Method isAllocated = method(CHUNK, "isAllocated");
         Method drop = method(FILE_STORE, "dropOrphanedChunk", H2Loader.type(CHUNK));
         Object store = open(file);
+        if (store == null) { // another server has just taken the file
+            return;
+        }
         try {
             Object fileStore = H2Loader.call(store, "getFileStore");
             Map<?, ?> chunks = (Map<?, ?>) method(FILE_STORE, "getChunks").invoke(fileStore);
