@@ -125,7 +125,8 @@ class MessageSearchTest extends Incident {
         sender.put("BOQ", message, Sender.text("order"));
 
         assertThat(list(MessageQuery.ALL.withContent("", "", guid))).hasSize(1);
-        assertThat(list(MessageQuery.ALL.withContent("", "", "ID:"))).isEmpty();
+        assertThat(List.of("ID:", "0000", "4466"))
+                .allSatisfy(text -> assertThat(list(MessageQuery.ALL.withContent("", "", text))).isEmpty());
     }
 
     @Test

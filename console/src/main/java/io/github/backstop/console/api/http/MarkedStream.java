@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.console.api.http;
 
+import io.github.backstop.fleet.internal.jmx.PortRefusedException;
 import io.github.backstop.formats.internal.TextCut;
 import io.github.backstop.port.text.SafeText;
 import jakarta.ws.rs.core.StreamingOutput;
@@ -36,7 +37,9 @@ public final class MarkedStream implements StreamingOutput {
             out.write(("\n" + INCOMPLETE + TextCut.start(reason, MAX_REASON) + "\n")
                     .getBytes(StandardCharsets.UTF_8));
             out.flush();
-            ApiLog.failed("an export", failure);
+            if (!(failure instanceof PortRefusedException)) { // its reason is the user's to mend, and no bug
+                ApiLog.failed("an export", failure);
+            }
         }
     }
 }

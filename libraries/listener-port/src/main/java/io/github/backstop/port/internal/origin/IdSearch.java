@@ -9,6 +9,8 @@ public final class IdSearch {
     private static final String PREFIX = "id:";
     /** IBM MQ spends so many digits on "AMQ " and the queue manager's name. */
     private static final int SHARED_START = 32;
+    /** Fewer digits would match by chance, or match the padding. */
+    private static final int SHORTEST_OWN = 16;
     private static final Pattern MQ_ID = Pattern.compile("(?i)ID:[0-9a-f]{48}");
     /** "AMQ ", and on z/OS "CSQ ". */
     private static final Pattern GENERATED = Pattern.compile("414d5120|c3e2d840");
@@ -32,7 +34,7 @@ public final class IdSearch {
     public static boolean matchesReference(String id, String text) {
         String whole = plain(id);
         return GENERATED.matcher(whole).lookingAt() ? matches(id, text)
-                : !plain(text).isEmpty() && whole.contains(plain(text));
+                : plain(text).length() >= SHORTEST_OWN && whole.contains(plain(text));
     }
 
     private static String plain(String id) {
