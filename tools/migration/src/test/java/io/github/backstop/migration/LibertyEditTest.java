@@ -121,7 +121,7 @@ class LibertyEditTest {
 
         assertThat(input.migrate(input.write("server.xml",
                 "<server><variable name='kind' defaultValue='apache'/><include location='mq/${kind}.xml'/></server>")))
-                .contains("It has [" + Path.of("mq/ibm.xml") + "] with",
+                .contains("edited/ has [" + Path.of("mq/ibm.xml") + "] with",
                         Path.of("mq/apache.xml") + ":1: the input has another provider's adapter");
     }
 
