@@ -3,6 +3,7 @@ package io.github.backstop.ra.overlay;
 
 import io.github.backstop.port.Delivery;
 import io.github.backstop.port.internal.database.DataSources;
+import io.github.backstop.port.internal.platform.PayaraTransactionLog;
 import io.github.backstop.ra.internal.xa.UndecidedBranches;
 import io.github.backstop.ra.log.AdapterMessage;
 import jakarta.transaction.Status;
@@ -171,6 +172,7 @@ final class ObservedXaResource extends TransactionTrace implements XAResource {
     @Override
     public int prepare(Xid xid) throws XAException {
         rollBackIfVetoed(xid);
+        PayaraTransactionLog.beforePrepare();
         try {
             int vote = resource.prepare(xid);
             prepared();

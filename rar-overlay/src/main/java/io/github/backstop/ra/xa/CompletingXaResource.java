@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.xa;
 
+import io.github.backstop.port.internal.platform.PayaraTransactionLog;
 import io.github.backstop.ra.internal.xa.UndecidedBranches;
 import io.github.backstop.ra.xa.Decision.Outcome;
 import java.util.Arrays;
@@ -125,6 +126,7 @@ public final class CompletingXaResource implements XAResource {
     @Override
     public int prepare(Xid xid) throws XAException {
         BranchId branch = BranchId.of(xid);
+        PayaraTransactionLog.beforePrepare();
         guard.preparing(branch);
         try {
             int vote = resource.prepare(xid);

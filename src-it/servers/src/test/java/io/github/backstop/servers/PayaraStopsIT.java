@@ -85,6 +85,10 @@ class PayaraStopsIT {
         await().until(network::isHolding);
         shop.database().stop("fast");
         await().until(() -> unsavedCommits() >= 2);
+        // Eight sessions have just made the server's first commits. Unguarded, those can damage its log.
+        assertThat(server.process().output()).doesNotContain("BSTP2100W");
+        assertThat(server.directory().resolve("logs/server/tx").toFile().list()).contains("control")
+                .doesNotContain("extent.000");
 
         Files.delete(decisions);
         await().untilAsserted(() -> assertThat(decisions.toFile().list((directory, name) -> name.endsWith(".commit")))
