@@ -17,7 +17,8 @@ class PackageDirectionsTest {
     @ArchTest
     static final ArchRule theDomainIsPlainJava = classes().should().onlyDependOnClassesThat()
             .resideInAnyPackage("io.github.backstop.port..", "java..", "javax.management..", "javax.naming",
-                    "javax.security.auth", "javax.sql", "javax.transaction.xa", "io.github.backstop.formats.text");
+                    "javax.security.auth", "javax.sql", "javax.transaction.xa", "io.github.backstop.formats.text",
+                    "io.github.backstop.formats.internal");
 
     @ArchTest
     static final ArchRule packagesDependOnEachOtherInOneDirection = slices()
