@@ -61,12 +61,14 @@ public final class DataSources {
         }
     }
 
-    /** An older jar must not keep the others from answering. */
+    /** An older jar, or that of an undeployed application, must not keep the others from answering. */
     private static void ask(DataSourceChannel channel, Consumer<DataSourceChannel> call) {
         try {
             call.accept(channel);
         } catch (UndeclaredThrowableException e) {
             NO_ANSWER.log(e.getCause());
+        } catch (RuntimeException | LinkageError e) {
+            NO_ANSWER.log(e);
         }
     }
 }
