@@ -12,8 +12,8 @@ enum Loss {
     RECOVERY_WARNING("nothing warns if automatic recovery is off; check that it is on"),
     RECOVERY_PROGRESS("nothing shows a recovery that has died, and Payara needs the JVM option "
             + RecoveryLimit.OPTION),
-    FIRST_COMMITS("the first commits of a new server can damage its transaction log; restart it once before messages "
-            + "arrive"),
+    FIRST_COMMITS("the first commits of a new server can damage its transaction log; let one XA transaction commit "
+            + "alone before a backlog arrives"),
     NODE_ID("recovery after a crash can miss the server's branches; look for branches that stay prepared"),
     DEFINED_DATA_SOURCES("nothing warns of an XA data source that an application defines, whose rows a crash can leave "
             + "uncommitted; define each as a pool of the server"),

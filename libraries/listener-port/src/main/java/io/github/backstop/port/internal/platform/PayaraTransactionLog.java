@@ -16,6 +16,7 @@ public final class PayaraTransactionLog {
     private final Method open;
     private final Method isRecoverable;
     private final Method isOff;
+    private final Method isInDatabase;
     private volatile boolean settled;
 
     PayaraTransactionLog(Class<?> log, Class<?> configuration) throws NoSuchMethodException {
@@ -24,6 +25,7 @@ public final class PayaraTransactionLog {
         open.setAccessible(true);
         isRecoverable = configuration.getMethod("isRecoverable");
         isOff = configuration.getMethod("isFileLoggingDisabled");
+        isInDatabase = configuration.getMethod("isDBLoggingEnabled");
     }
 
     private static Optional<PayaraTransactionLog> find() {
@@ -54,7 +56,8 @@ public final class PayaraTransactionLog {
         // Payara's recovery takes this lock too, and all copies of the adapter share it.
         synchronized (log) {
             try {
-                boolean isWritten = (Boolean) isRecoverable.invoke(null) && !(Boolean) isOff.invoke(null);
+                boolean isWritten = (Boolean) isRecoverable.invoke(null) && !(Boolean) isOff.invoke(null)
+                        && !(Boolean) isInDatabase.invoke(null);
                 settled = !isWritten || (Boolean) open.invoke(null);
             } catch (InvocationTargetException unwritable) {
                 // Payara has logged why, and fails the commit when it tries again.

@@ -7,11 +7,14 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class PayaraTransactionLogTest {
     /** For each attempt to open the log, whether it held the lock. */
     private static final List<Boolean> ATTEMPTS = new ArrayList<>();
     private static boolean diskFull;
+    private static boolean turnedOff;
     private static boolean inDatabase;
 
     /** Has the members of Payara's CoordinatorLog and Configuration. */
@@ -29,6 +32,10 @@ class PayaraTransactionLogTest {
         }
 
         public static boolean isFileLoggingDisabled() {
+            return turnedOff;
+        }
+
+        public static boolean isDBLoggingEnabled() {
             return inDatabase;
         }
     }
@@ -39,6 +46,7 @@ class PayaraTransactionLogTest {
     void firstStart() throws NoSuchMethodException {
         ATTEMPTS.clear();
         diskFull = false;
+        turnedOff = false;
         inDatabase = false;
         log = new PayaraTransactionLog(Server.class, Server.class);
     }
@@ -54,9 +62,11 @@ class PayaraTransactionLogTest {
         assertThat(ATTEMPTS).containsExactly(true, true);
     }
 
-    @Test
-    void createsNoLogThatPayaraWouldNotWrite() {
-        inDatabase = true;
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void createsNoLogThatPayaraWouldNotWrite(boolean usesDatabase) {
+        inDatabase = usesDatabase;
+        turnedOff = !usesDatabase;
 
         log.open();
 
