@@ -37,7 +37,8 @@ public final class MarkedStream implements StreamingOutput {
             out.write(("\n" + INCOMPLETE + TextCut.start(reason, MAX_REASON) + "\n")
                     .getBytes(StandardCharsets.UTF_8));
             out.flush();
-            if (!(failure instanceof PortRefusedException)) { // its reason is the user's to mend, and no bug
+            // A refusal without a cause is the user's to mend, and has no trace worth keeping.
+            if (!(failure instanceof PortRefusedException) || failure.getCause() != null) {
                 ApiLog.failed("an export", failure);
             }
         }
