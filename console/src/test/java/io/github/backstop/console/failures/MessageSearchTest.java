@@ -130,6 +130,18 @@ class MessageSearchTest extends Incident {
     }
 
     @Test
+    void aShortBinaryCorrelationIdIsFoundWholeWithoutItsPadding() throws Exception {
+        for (String packed : List.of("12345600", "1234560001")) {
+            MQMessage message = new MQMessage();
+            message.correlationId = Arrays.copyOf(HexFormat.of().parseHex(packed), 24);
+            sender.put("BOQ", message, Sender.text("order"));
+        }
+
+        assertThat(List.of("12345600", "ID:12345600", "1234560001"))
+                .allSatisfy(text -> assertThat(list(MessageQuery.ALL.withContent("", "", text))).hasSize(1));
+    }
+
+    @Test
     void propertiesAreFoundAsJmsNamesThem() throws Exception {
         MQMessage grouped = Sender.text("without a header");
         grouped.messageFlags = CMQC.MQMF_LAST_MSG_IN_GROUP;

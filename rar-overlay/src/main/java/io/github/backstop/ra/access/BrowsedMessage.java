@@ -14,6 +14,7 @@ import io.github.backstop.formats.HeaderWalk;
 import io.github.backstop.formats.NameValue;
 import io.github.backstop.formats.NameValueFolder;
 import io.github.backstop.formats.RulesAndFormattingHeader2;
+import io.github.backstop.port.internal.origin.IdSearch;
 import io.github.backstop.port.internal.platform.ProviderNames;
 import io.github.backstop.port.internal.privacy.Privacy;
 import io.github.backstop.ra.requeue.Lifetimes;
@@ -118,8 +119,8 @@ record BrowsedMessage(MessageName name, Letter letter, HeaderWalk walk, Map<Stri
 
     /** Empty for a reply's, which is a MsgId and so begins with the queue manager's name. */
     String correlationText() {
-        String text = new String(letter.descriptor().correlationId, StandardCharsets.UTF_8);
-        return text.startsWith("AMQ ") ? "" : text;
+        byte[] id = letter.descriptor().correlationId;
+        return IdSearch.isGenerated(HexFormat.of().formatHex(id)) ? "" : new String(id, StandardCharsets.UTF_8);
     }
 
     ScannedMessage summary(boolean matches, boolean unsearched) throws MQException {

@@ -9,11 +9,12 @@ public final class IdSearch {
     private static final String PREFIX = "id:";
     /** IBM MQ spends so many digits on "AMQ " and the queue manager's name. */
     private static final int SHARED_START = 32;
-    /** Fewer digits would match by chance, or match the padding. */
+    /** A shorter part of an id would match by chance, or match the padding. */
     private static final int SHORTEST_OWN = 16;
     private static final Pattern MQ_ID = Pattern.compile("(?i)ID:[0-9a-f]{48}");
     /** "AMQ ", and on z/OS "CSQ ". */
     private static final Pattern GENERATED = Pattern.compile("414d5120|c3e2d840");
+    private static final Pattern PADDING = Pattern.compile("(?:00)*");
 
     private IdSearch() {
     }
@@ -32,12 +33,23 @@ public final class IdSearch {
 
     /** For a CorrelId or a property. Only a reply's begins as all others do; a sender's own may be any digits. */
     public static boolean matchesReference(String id, String text) {
+        if (isGenerated(id)) {
+            return matches(id, text);
+        }
         String whole = plain(id);
-        return GENERATED.matcher(whole).lookingAt() ? matches(id, text)
-                : plain(text).length() >= SHORTEST_OWN && whole.contains(plain(text));
+        String wanted = plain(text);
+        return wanted.length() >= SHORTEST_OWN ? whole.contains(wanted)
+                : !PADDING.matcher(wanted).matches() && whole.startsWith(wanted)
+                        && PADDING.matcher(whole.substring(wanted.length())).matches();
     }
 
-    private static String plain(String id) {
+    /** Returns whether a queue manager has made this id, and not its sender. */
+    public static boolean isGenerated(String id) {
+        return GENERATED.matcher(plain(id)).lookingAt();
+    }
+
+    /** Returns the id in lower case, without "ID:". */
+    public static String plain(String id) {
         String lower = id.toLowerCase(Locale.ROOT);
         return lower.startsWith(PREFIX) ? lower.substring(PREFIX.length()) : lower;
     }
