@@ -73,14 +73,20 @@ final class Trash {
     List<JobItem> toRestore(String job, List<String> otherJobs) {
         List<JobItem> planned = database.transaction(connection -> JobItems.meantForTrash(connection, job));
         List<TrashedMessage> kept = withIdsOf(planned);
-        List<JobItem> deleted = trashed(job);
-        Map<TrashedMessage, JobItem> found = match(kept, deleted, UnaryOperator.identity());
+        Map<TrashedMessage, JobItem> found = match(kept, trashed(job), UnaryOperator.identity());
         Set<Identity> withTwin = kept.stream().filter(message -> message.isLong() && !found.containsKey(message))
                 .map(TrashedMessage::key).collect(Collectors.toSet());
         List<JobItem> items = new ArrayList<>();
         found.forEach((message, item) -> items.add(message.item(items.size(), item, item.source(),
                 withTwin.contains(message.key()) ? TWIN + BY_HAND : "")));
+        doubtful(planned, kept, found, otherJobs).forEach((message, item) ->
+                items.add(message.item(items.size(), item, item.source(), NO_RECORD + BY_HAND)));
+        return items;
+    }
 
+    /** Pairs the planned items that were not found with the messages that may be theirs, and are no other job's. */
+    private Map<TrashedMessage, JobItem> doubtful(List<JobItem> planned, List<TrashedMessage> kept,
+            Map<TrashedMessage, JobItem> found, List<String> otherJobs) {
         Set<JobItem> restored = Set.copyOf(found.values());
         List<JobItem> unexplained = planned.stream().filter(item -> !restored.contains(item)).toList();
         Set<Identity> bodies = unexplained.stream().map(Identity::of).map(Identity::idAndBody)
@@ -91,9 +97,7 @@ final class Trash {
             Set<Identity> ofOthers = keysOf(otherJobs);
             doubtful.removeIf(message -> ofOthers.contains(message.key()));
         }
-        match(doubtful, unexplained, Identity::idOnly).forEach((message, item) ->
-                items.add(message.item(items.size(), item, item.source(), NO_RECORD + BY_HAND)));
-        return items;
+        return match(doubtful, unexplained, Identity::idOnly);
     }
 
     /** Returns the items of a final delete. It spares what was restored, deleted again, and is to be kept longer. */
