@@ -16,11 +16,13 @@ final class BeanLedger {
 
     private final ClientQueues queues;
     private final ServerPorts ports;
+    private final ServerProcess server;
     private final List<String> violations = new ArrayList<>();
 
-    BeanLedger(ClientQueues queues, ServerPorts ports) {
+    BeanLedger(ClientQueues queues, ServerPorts ports, ServerProcess server) {
         this.queues = queues;
         this.ports = ports;
+        this.server = server;
     }
 
     void judgeDuringOutage(BeanCell cell) {
@@ -45,8 +47,16 @@ final class BeanLedger {
             long failures = port.number("RolledBack");
             // a batch that failed in the bean, and not at its commit, counts too
             boolean once = failures == 1 || (cell.batches() && failures == 2);
-            require(cell, !cell.movesAtOnce() || once, "failures", failures);
+            if (cell.movesAtOnce() && !once) {
+                require(cell, false, "failures", failures + " " + port.text("FailuresByCause") + " " + logOf(cell));
+            }
         }
+    }
+
+    /** Tells whether the bad message came again, or a good one failed. */
+    private List<String> logOf(BeanCell cell) {
+        return server.output().lines().filter(line -> line.contains("BSTP") && line.contains(" " + cell.name()))
+                .map(line -> line.substring(line.indexOf("BSTP"))).toList();
     }
 
     private void judgeCause(BeanCell cell) {

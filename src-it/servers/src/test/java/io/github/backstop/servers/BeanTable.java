@@ -48,7 +48,7 @@ record BeanTable(List<BeanCell> cells, ChaosDatabase database, ClientQueues queu
             violations.addAll(afterCommit.play());
             violations.addAll(sequences.countConnections(sequencePorts));
             violations.addAll(afterCommit.playWithFullPools());
-            BeanLedger ledger = new BeanLedger(queues, ports);
+            BeanLedger ledger = new BeanLedger(queues, ports, server);
             if (!cells.isEmpty()) {
                 new BeanTable(cells, database, queues, ports, ledger).play();
             }
