@@ -19,7 +19,7 @@ import java.util.Map;
 import java.util.function.Predicate;
 import org.awaitility.core.ConditionTimeoutException;
 
-/** Runs in one start of a server: the sequences, all cells' bad messages side by side, and one outage for all. */
+/** Runs in one start of a server: the sequences, the cells' bad messages, and one outage for all. */
 record BeanTable(List<BeanCell> cells, ChaosDatabase database, ClientQueues queues, ServerPorts ports,
                  BeanLedger ledger) {
 
@@ -79,13 +79,22 @@ record BeanTable(List<BeanCell> cells, ChaosDatabase database, ClientQueues queu
         awaitEach(cells, "its first commit", cell -> port(cell).number("Committed") == 1);
         assertThat(ledger.violations()).isEmpty();
 
-        List<BeanCell> poisoned = cells.stream().filter(cell -> cell.fault() != Fault.OUTAGE).toList();
-        poisoned.forEach(cell -> queues.send(cell.name(), cell.messages()));
-        awaitEach(poisoned, "an empty queue", this::isDone);
-        playOutage(cells.stream().filter(cell -> cell.fault() == Fault.OUTAGE).toList());
+        playSideBySide(with(Fault.BAD, Fault.COMMIT));
+        // While Payara's pool grows, it can give the connection that one cell has just ended to another, unvalidated.
+        with(Fault.FATAL).forEach(cell -> playSideBySide(List.of(cell)));
+        playOutage(with(Fault.OUTAGE));
 
         List<String> rows = database.query("select body from invoice");
         cells.forEach(cell -> ledger.judgeAtEnd(cell, rows));
+    }
+
+    private List<BeanCell> with(Fault... faults) {
+        return cells.stream().filter(cell -> List.of(faults).contains(cell.fault())).toList();
+    }
+
+    private void playSideBySide(List<BeanCell> poisoned) {
+        poisoned.forEach(cell -> queues.send(cell.name(), cell.messages()));
+        awaitEach(poisoned, "an empty queue", this::isDone);
     }
 
     private void playOutage(List<BeanCell> quiet) throws SQLException {
