@@ -14,11 +14,14 @@ import io.github.backstop.migration.plan.ApplicationPlan.ModulePlan;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.w3c.dom.Element;
 
@@ -32,6 +35,8 @@ final class LibertyBindings {
     private final BeanDescriptors beans;
     private final Map<String, String> specifications = new HashMap<>();
     private final Map<List<String>, String> factories = new HashMap<>();
+    /** Each element's children by their name, because a module can have thousands of beans. */
+    private final Map<Element, Map<String, List<Element>>> byName = new IdentityHashMap<>();
 
     LibertyBindings(ModulePlan plan, BeanDescriptors beans) {
         this.beans = beans;
@@ -87,25 +92,34 @@ final class LibertyBindings {
     }
 
     /** Binds a reference that only an annotation or a descriptor had named. */
-    private static void complete(Element root, BoundReference bound) {
+    private void complete(Element root, BoundReference bound) {
         Reference reference = bound.reference();
         Element owner = reference.bean().isEmpty() ? root : named(root, reference.beanType(), reference.bean());
-        if (children(owner, ".*-ref").stream().noneMatch(one -> isNamed(one, reference.name()))) {
+        if (withName(owner, reference.name()).stream().noneMatch(one -> one.getLocalName().endsWith("-ref"))) {
             named(owner, reference.type().element(), reference.name())
                     .setAttribute("binding-name", Dialect.text(bound.jndiName()));
         }
     }
 
-    private static Element named(Element parent, String type, String name) {
-        return children(parent, type).stream().filter(one -> isNamed(one, name)).findFirst().orElseGet(() -> {
+    private Element named(Element parent, String type, String name) {
+        List<Element> known = withName(parent, name);
+        return known.stream().filter(one -> one.getLocalName().equals(type)).findFirst().orElseGet(() -> {
             Element added = XmlDocuments.append(parent, type);
             added.setAttribute("name", name);
+            known.add(added);
             return added;
         });
     }
 
-    private static boolean isNamed(Element element, String name) {
-        return JndiNames.inEnvironment(element.getAttribute("name").strip()).equals(JndiNames.inEnvironment(name));
+    private List<Element> withName(Element parent, String name) {
+        return byName.computeIfAbsent(parent, LibertyBindings::childrenByName)
+                .computeIfAbsent(JndiNames.inEnvironment(name), unused -> new ArrayList<>());
+    }
+
+    private static Map<String, List<Element>> childrenByName(Element parent) {
+        return children(parent, ".*").stream().collect(Collectors.groupingBy(
+                child -> JndiNames.inEnvironment(child.getAttribute("name").strip()), HashMap::new,
+                Collectors.toCollection(ArrayList::new)));
     }
 
     /** Spells a reference's name as the repaired descriptor and annotations do. */
