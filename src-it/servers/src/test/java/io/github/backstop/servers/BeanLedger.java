@@ -48,7 +48,7 @@ final class BeanLedger {
             // a batch that failed in the bean, and not at its commit, counts too
             boolean once = failures == 1 || (cell.batches() && failures == 2);
             if (cell.movesAtOnce() && !once) {
-                require(cell, false, "failures", failures + " " + port.text("FailuresByCause") + " " + logOf(cell));
+                require(cell, false, "failures", failures + " " + logOf(cell));
             }
         }
     }
