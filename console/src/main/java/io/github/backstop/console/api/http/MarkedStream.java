@@ -37,7 +37,7 @@ public final class MarkedStream implements StreamingOutput {
             out.write(("\n" + INCOMPLETE + TextCut.start(reason, MAX_REASON) + "\n")
                     .getBytes(StandardCharsets.UTF_8));
             out.flush();
-            // A refusal without a cause is the user's to mend, and has no trace worth keeping.
+            // A refusal without a cause is no bug, and the last line says all that is known of it.
             if (!(failure instanceof PortRefusedException) || failure.getCause() != null) {
                 ApiLog.failed("an export", failure);
             }
