@@ -36,7 +36,7 @@ final class LibertyBindings {
     private final Map<String, String> specifications = new HashMap<>();
     private final Map<List<String>, String> factories = new HashMap<>();
     /** Each element's children by their name, because a module can have thousands of beans. */
-    private final Map<Element, Map<String, List<Element>>> byName = new IdentityHashMap<>();
+    private final IdentityHashMap<Element, Map<String, List<Element>>> byName = new IdentityHashMap<>();
 
     LibertyBindings(ModulePlan plan, BeanDescriptors beans) {
         this.beans = beans;
