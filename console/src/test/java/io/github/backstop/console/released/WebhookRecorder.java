@@ -4,7 +4,6 @@ package io.github.backstop.console.released;
 import static org.awaitility.Awaitility.await;
 
 import io.github.backstop.console.testing.FakePort;
-import io.github.backstop.console.testing.PortMXBean;
 import io.github.backstop.console.testing.WaitingRecovery;
 import io.github.backstop.fleet.internal.journal.Journal;
 import io.github.backstop.fleet.internal.journal.SharedPostgres;
@@ -22,13 +21,12 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import javax.management.MBeanServer;
 import javax.management.MBeanServerFactory;
 import javax.management.ObjectName;
 
-/** Records what the code on the class path sends to a webhook: {@code WebhookRecorder RELEASE/webhook.jsonl}. */
+/** Records what the code on the class path sends to a webhook: {@code WebhookRecorder webhook.jsonl}. */
 public final class WebhookRecorder {
     private static final int TROUBLES = 9;
 
@@ -67,12 +65,12 @@ public final class WebhookRecorder {
 
     private static List<JsonObject> ofOneServer(Path directory) throws Exception {
         MBeanServer jmx = MBeanServerFactory.newMBeanServer();
-        FakePort stopped = FakePort.full("shop/Order Bean").with("QueueDepths", backoutQueue(5)).in(jmx);
+        FakePort stopped = FakePort.full("shop/Order Bean").watching("BACKOUT", "BOQ", 5, -1, "").in(jmx);
         FakePort paused = FakePort.paused("LP.REFUNDS").in(jmx);
         FakePort stalled = new FakePort("LP.RETURNS", "STARTED").with("Stalled", true).in(jmx);
         FakePort failing = new FakePort("LP.CLAIMS", "STARTED").with("Condition", "FAILING").with("FailingCount", 1)
                 .with("FirstMove", "2026-01-02T03:19:02Z").with("FailingCause", "shop.NoStock: sold out")
-                .with("QueueDepths", inputQueue(8)).in(jmx);
+                .watching("INPUT", "CLAIMS", 8, 10, "").in(jmx);
         new RefusedPorts(jmx).add(new RefusedPorts.Refusal("LP.INVOICES", "InvoiceBean", "INVOICES", "no such queue"));
         ObjectName recovery = WaitingRecovery.in(jmx);
         ListedOrphans orphans = ListedOrphans.in(jmx, "FOUND QM1");
@@ -80,11 +78,11 @@ public final class WebhookRecorder {
                 WebhookReceiver chat = new WebhookReceiver(); Watch watch = server.watch(chat.settings(0))) {
             await().until(server.journal::flush);
             awaitNotifications(watch, chat, TROUBLES, Duration.ZERO);
-            stopped.with("State", "STARTED").with("StoppedBy", "").with("QueueDepths", backoutQueue(0));
+            stopped.with("State", "STARTED").with("StoppedBy", "").watching("BACKOUT", "BOQ", 0, -1, "");
             paused.with("State", "STARTED").with("Paused", false);
             stalled.with("Stalled", false);
             failing.with("Condition", "STARTED").with("FailingCount", 0).with("FirstMove", "").with("FailingCause", "")
-                    .with("QueueDepths", inputQueue(0));
+                    .watching("INPUT", "CLAIMS", 0, 10, "");
             new FakePort("LP.INVOICES", "STARTED").in(jmx);
             jmx.unregisterMBean(recovery);
             orphans.listings = "EMPTY QM1";
@@ -102,15 +100,5 @@ public final class WebhookRecorder {
             watch.runAt(Instant.now().plus(step.multipliedBy(steps.getAndIncrement())));
             return chat.events();
         }, events -> events.size() >= count);
-    }
-
-    private static PortMXBean.Depth[] inputQueue(long depth) {
-        return new PortMXBean.Depth[] {FakePort.of(PortMXBean.Depth.class,
-                Map.of("Place", "INPUT", "Queue", "CLAIMS", "Depth", depth, "Capacity", 10L, "OldestPutTime", ""))};
-    }
-
-    private static PortMXBean.Depth[] backoutQueue(long depth) {
-        return new PortMXBean.Depth[] {FakePort.of(PortMXBean.Depth.class,
-                Map.of("Place", "BACKOUT", "Queue", "BOQ", "Depth", depth, "OldestPutTime", ""))};
     }
 }

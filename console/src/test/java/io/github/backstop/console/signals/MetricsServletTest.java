@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.backstop.console.testing.FakePort;
 import io.github.backstop.console.testing.Http;
-import io.github.backstop.console.testing.PortMXBean;
 import io.github.backstop.fleet.internal.ports.Ports;
 import java.time.Instant;
 import java.util.List;
@@ -86,8 +85,7 @@ class MetricsServletTest {
 
     @Test
     void theDepthAndTheAgeOfABackoutQueueAreTold() throws Exception {
-        new FakePort("orders", "STARTED").with("QueueDepths", new PortMXBean.Depth[] {depth(5L,
-                FAILED.toString())}).in(server);
+        new FakePort("orders", "STARTED").watching("BACKOUT", "BOQ", 5, -1, FAILED.toString()).in(server);
 
         assertThat(text(FAILED.plusSeconds(60))).contains(
                 "\nbackstop_queue_depth_messages{port=\"orders\",place=\"backout\",queue=\"BOQ\"} 5\n",
@@ -96,15 +94,10 @@ class MetricsServletTest {
 
     @Test
     void anAgeThatNobodyKnowsIsNotZero() throws Exception {
-        new FakePort("orders", "STARTED").with("QueueDepths", new PortMXBean.Depth[] {depth(5L, "")}).in(server);
+        new FakePort("orders", "STARTED").watching("BACKOUT", "BOQ", 5, -1, "").in(server);
 
         assertThat(text(FAILED)).contains("backstop_queue_depth_messages{")
                 .doesNotContain("backstop_queue_oldest_message_age_seconds{");
-    }
-
-    private static PortMXBean.Depth depth(long depth, String oldest) {
-        return FakePort.of(PortMXBean.Depth.class, Map.of("Place", "BACKOUT", "Queue", "BOQ", "Depth", depth,
-                "OldestPutTime", oldest));
     }
 
     @Test

@@ -7,12 +7,14 @@ import io.github.backstop.port.settings.SavedSettings;
 import java.lang.reflect.Array;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import javax.management.MBeanServer;
 import javax.management.ObjectName;
@@ -24,6 +26,7 @@ public final class FakePort {
     public final List<String> asked = new CopyOnWriteArrayList<>();
     public volatile RuntimeException refusal;
     private final Map<String, Object> attributes = Collections.synchronizedMap(new HashMap<>());
+    private final Map<String, String> statusFields = new ConcurrentHashMap<>();
     private boolean obeys;
 
     public FakePort(String name, String state) {
@@ -79,6 +82,21 @@ public final class FakePort {
         return this;
     }
 
+    /** Sets a field of {@code Status} that no other attribute shows. */
+    public FakePort withStatus(String field, String value) {
+        statusFields.put(field, value);
+        return this;
+    }
+
+    /** Watches this one queue, on a broker without a name. The capacity is -1 if it is unknown. */
+    public FakePort watching(String place, String queue, long depth, long capacity, String oldestPutTime) {
+        Map<String, Object> sample = new HashMap<>(Map.of("Place", place, "Queue", queue, "BaseQueue", queue,
+                "Depth", depth, "Capacity", capacity, "OldestPutTime", oldestPutTime));
+        sample.putAll(Map.of("QueueManager", "", "QueueManagerId", "", "Capped", false,
+                "SampledAt", Instant.now().toString(), "FirstExpiry", ""));
+        return with("WatchedQueues", new PortMXBean.Sample[] {of(PortMXBean.Sample.class, sample)});
+    }
+
     /** Changes its state when it is started or stopped. */
     public FakePort obeying() {
         obeys = true;
@@ -97,6 +115,14 @@ public final class FakePort {
     private Object answer(String method, Class<?> type, Object[] arguments) {
         if (method.startsWith("is")) {
             return attributes.getOrDefault(method.substring("is".length()), false);
+        }
+        if (method.equals("getStatus")) {
+            Map<String, String> status = new FakeStatus(attributes).fields();
+            status.putAll(statusFields);
+            return status;
+        }
+        if (method.equals("getCondition")) {
+            return new FakeStatus(attributes).condition().name();
         }
         if (type.isRecord()) {
             return Objects.requireNonNull(attributes.get(method), "an older adapter lacks this");

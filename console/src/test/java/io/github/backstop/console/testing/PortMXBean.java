@@ -15,6 +15,8 @@ public interface PortMXBean {
 
     String getCondition();
 
+    Map<String, String> getStatus();
+
     int getFailingCount();
 
     String getFailingCause();
@@ -109,7 +111,7 @@ public interface PortMXBean {
 
     Map<String, Long> getDispositions();
 
-    Depth[] getQueueDepths();
+    Sample[] getWatchedQueues();
 
     String getLastMovedMessageId();
 
@@ -172,7 +174,7 @@ public interface PortMXBean {
         String getOperator();
     }
 
-    interface Depth {
+    interface Sample {
         String getPlace();
 
         String getQueue();
@@ -181,9 +183,19 @@ public interface PortMXBean {
 
         String getOldestPutTime();
 
-        default long getCapacity() {
-            return -1;
-        }
+        long getCapacity();
+
+        String getBaseQueue();
+
+        String getQueueManager();
+
+        String getQueueManagerId();
+
+        boolean isCapped();
+
+        String getSampledAt();
+
+        String getFirstExpiry();
     }
 
     interface Message {

@@ -341,7 +341,8 @@ class PortsServletTest {
     @Test
     void aDeliveryThatWaitsForRecoveryDoesNotBlameTheBean() throws Exception {
         new FakePort("a", "STARTED").with("Stalled", true).with("StalledBy", "BEAN").with("ActiveSessions", 1)
-                .with("Problem", "recovery after a crash is waiting for database shop").in(server);
+                .with("Problem", "recovery after a crash is waiting for database shop")
+                .withStatus("waitsFor", "BEAN,RECOVERY").in(server);
 
         assertThat(List.of(get("/ports"), get("/port/state", "name", "a"))).allSatisfy(html -> assertThat(html)
                 .contains("Waiting for transaction recovery", "database shop").doesNotContain("thread dump", " bean"));
@@ -353,7 +354,7 @@ class PortsServletTest {
         FakePort port = FakePort.full("orders").in(server);
         assertThat(part(path, "INPUT")).contains("data-action=\"skip\"").doesNotContain("data-ordered");
 
-        port.with("Settings", Map.of("keepOrder", "true"));
+        port.withStatus("keepOrder", "true");
         assertThat(part(path, "INPUT")).contains("data-ordered");
     }
 }

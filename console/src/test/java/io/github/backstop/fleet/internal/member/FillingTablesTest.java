@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.github.backstop.console.testing.FakePort;
-import io.github.backstop.console.testing.PortMXBean;
 import io.github.backstop.fleet.internal.journal.SharedPostgres;
 import io.github.backstop.fleet.internal.journal.Sql;
 import io.github.backstop.fleet.internal.watch.Watch;
@@ -14,7 +13,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
@@ -77,8 +75,7 @@ class FillingTablesTest {
 
     /** Only the stored alert can tell the server that the queue had been filling. */
     private static void assertSendsTheAlertsAndKnowsThePorts(TestServer server) throws Exception {
-        server.deploy("LP.CLAIMS", 0).with("QueueDepths", new PortMXBean.Depth[] {FakePort.of(PortMXBean.Depth.class,
-                Map.of("Place", "INPUT", "Queue", "CLAIMS", "Depth", 0L, "Capacity", 10L, "OldestPutTime", ""))});
+        server.deploy("LP.CLAIMS", 0).watching("INPUT", "CLAIMS", 0, 10, "");
         server.journal.database().transaction(connection -> Sql.update(connection,
                 "update backstop_notification set made_at = current_timestamp, tried_at = null"));
         try (WebhookReceiver chat = new WebhookReceiver(); Watch watch = server.watch(chat.settings(0))) {
