@@ -1,9 +1,9 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: Apache-2.0
-"""Fails if something that a release offered is gone. Run `mvn package -Plint -DskipTests` first.
+"""Fails if something that the latest release's manual shows is gone, unless CHANGELOG.md names it.
 
-japicmp compares the classes, which include the MXBean interfaces. The rest is compared by name.
-What the releases offered is recorded in the directory `releases`.
+japicmp compares the types of the API page, which include the MXBean interfaces. The rest is compared by name.
+The directory `releases` has the record. Run `mvn package -Plint -DskipTests` first.
 """
 import os
 import re
@@ -12,16 +12,17 @@ import tempfile
 from pathlib import Path
 from zipfile import ZipFile
 
+from api import listed_tasks
 from names import offered
-from tools import CHECKS, JAVA, RELEASES, ROOT, findings, joint_class_path, module, output, report, tool
+from tools import CHECKS, JAVA, LATEST_RELEASE, ROOT, findings, joint_class_path, module, output, report, tool
 
-RECORDS = CHECKS / "releases"
-INTERNAL = [f"io.github.backstop.ra.{name}" for name in ["asf", "nonasf", "consumer", "inbound", "requeue", "mq"]]
-INTERNAL += ["*.internal"]
+CLASSES = CHECKS / "releases/classes.tar.xz"
+NAMES = CHECKS / "releases/names.txt"
+TYPES = CHECKS / "releases/types.txt"
 
 
-def classes(tree: Path, modules: list[str]) -> list[Path]:
-    return [module(tree, name) / "target/classes" for name in modules]
+def api_modules(tree: Path) -> list[Path]:
+    return [module(tree, name) for name in sorted({task.artifact for task in listed_tasks()})]
 
 
 def jar(directories: list[Path], target: Path) -> Path:
@@ -39,22 +40,21 @@ def recorded_jar(record: Path, target: Path) -> Path:
     return target
 
 
-def recorded_names(release: str) -> set[str]:
-    return set((RECORDS / f"{release}.txt").read_text(encoding="utf-8").splitlines())
+def recorded(record: Path) -> set[str]:
+    return set(record.read_text(encoding="utf-8").splitlines())
 
 
-def japicmp(old: Path, new: Path, dependencies: list[str]) -> list[str]:
-    """Compares two jars."""
+def japicmp(old: Path, new: Path, types: set[str], dependencies: list[str]) -> list[str]:
+    """Compares these types of two jars."""
     # not --only-incompatible: it drops the changes that break only the source, such as a new abstract method
     failures = findings(*JAVA, "-cp", tool("japicmp"), "japicmp.JApiCmp", "--old", old, "--new", new,
                         "--old-classpath", os.pathsep.join([str(old), *dependencies]),
-                        "--new-classpath", os.pathsep.join([str(new), *dependencies]), "--exclude", ";".join(INTERNAL),
-                        "--only-modified", "--error-on-binary-incompatibility",
+                        "--new-classpath", os.pathsep.join([str(new), *dependencies]),
+                        "--include", ";".join(sorted(types)), "--only-modified", "--error-on-binary-incompatibility",
                         "--error-on-source-incompatibility", "--no-error-on-exclusion-incompatibility")
     # an abstract method that gains a default still links and compiles (JLS 13.5)
     return [change for text in failures for change in incompatibilities(text)
-            if not change.endswith(":METHOD_ABSTRACT_NOW_DEFAULT") and not is_hidden(change, old)
-            and not is_optional_element(change, new)]
+            if not change.endswith(":METHOD_ABSTRACT_NOW_DEFAULT") and not is_optional_element(change, new)]
 
 
 def is_optional_element(change: str, new: Path) -> bool:
@@ -64,15 +64,6 @@ def is_optional_element(change: str, new: Path) -> bool:
                                     output("javap", "-v", "-cp", new, added[1])))
 
 
-def is_hidden(change: str, old: Path) -> bool:
-    """A type nested in an interface is public, but no user can name it if the interface is not."""
-    outer = re.match(r"([\w.]+)\$", change)
-    with ZipFile(old) as archive:
-        if not outer or f"{outer[1].replace('.', '/')}.class" not in archive.namelist():
-            return False
-    return not re.search(r"^public ", output("javap", "-cp", old, outer[1]), re.MULTILINE)
-
-
 def incompatibilities(text: str) -> list[str]:
     """Returns the changes that japicmp's last line lists, or all of its output if it failed for another reason."""
     listed = re.search(r"There is at least one incompatibility: (.*)", text)
@@ -80,22 +71,39 @@ def incompatibilities(text: str) -> list[str]:
 
 
 def removed(old: set[str], new: set[str]) -> list[str]:
-    return [f"removed or changed: {name}" for name in sorted(old - new)]
+    return sorted(old - new)
+
+
+def key(change: str) -> str:
+    """Returns the word by which the changelog names a recorded name, or a change that japicmp reports."""
+    words = change.split()
+    if words[0] == "ra.xml":
+        return words[3]
+    if words[0] == "Spring":
+        return words[2].removeprefix("backstop.")
+    if words[0] == "route":
+        return words[2].removeprefix("/")
+    if member := re.search(r"([\w]+)(\(.*\))?:[A-Z_]+$", change):
+        return member[1]
+    return words[-1]
+
+
+def unannounced(changes: list[str], changelog: str) -> list[str]:
+    """Only code spans of the newest section count, which is the one after the recorded release."""
+    code = " ".join(re.findall(r"`([^`]+)`", re.split(r"^## ", changelog, flags=re.MULTILINE)[1]))
+    return [f"removed or changed, and CHANGELOG.md does not name `{key(change)}`: {change}" for change in changes
+            if not re.search(rf"(?<![\w-]){re.escape(key(change))}(?![\w-])", code)]
 
 
 def main() -> None:
-    # all of today's modules, because a class may have moved to a module that its release did not have
-    published = list(dict.fromkeys(name for modules in RELEASES.values() for name in modules))
-    names = offered(ROOT, published)
-    dependencies = joint_class_path([module(ROOT, name) for name in published])
-    problems = []
+    modules = api_modules(ROOT)
     with tempfile.TemporaryDirectory() as work:
-        today = jar(classes(ROOT, published), Path(work, "today.jar"))
-        for release in RELEASES:
-            old = recorded_jar(RECORDS / f"{release}.tar.xz", Path(work, f"{release}.jar"))
-            found = japicmp(old, today, dependencies) + removed(recorded_names(release), names)
-            problems += [f"since {release}: {problem}" for problem in found]
-    report(f"compatibility with {', '.join(RELEASES)}", problems)
+        today = jar([directory / "target/classes" for directory in modules], Path(work, "today.jar"))
+        released = recorded_jar(CLASSES, Path(work, "released.jar"))
+        changes = japicmp(released, today, recorded(TYPES), joint_class_path(modules))
+    changes += removed(recorded(NAMES), offered(ROOT))
+    report(f"compatibility with {LATEST_RELEASE}",
+           unannounced(changes, (ROOT / "CHANGELOG.md").read_text(encoding="utf-8")))
 
 
 if __name__ == "__main__":

@@ -12,9 +12,8 @@ import sys
 import tempfile
 from pathlib import Path
 
-from tools import CHECKS, JAVA, RELEASES, ROOT, findings, joint_class_path, output, report, tool
+from tools import CHECKS, FIRST_RELEASE, JAVA, LATEST_RELEASE, ROOT, findings, joint_class_path, output, report, tool
 
-FIRST, *_, LATEST = RELEASES
 JAVAC_PACKAGES = ["api", "code", "comp", "file", "main", "model", "parser", "processing", "tree", "util"]
 RULES = {".ci/checks/checkstyle.xml", ".ci/checks/pom.xml"}
 MAIN = "/src/main/java/"
@@ -25,14 +24,15 @@ def untracked() -> str:
 
 
 def changed_files() -> set[str]:
-    return set((output("git", "diff", "--name-only", "--no-renames", LATEST) + untracked()).splitlines())
+    return set((output("git", "diff", "--name-only", "--no-renames", LATEST_RELEASE) + untracked()).splitlines())
 
 
 def new_files() -> list[str]:
     """A released file stays exempt when it moves, whether to another module or to another package."""
     released = {name.partition("/src/")[2]
-                for name in output("git", "ls-tree", "-r", "--name-only", FIRST).splitlines() if "/src/" in name}
-    added = output("git", "diff", "-M", "-l0", "--name-only", "--diff-filter=A", FIRST, "--", "*.java")
+                for name in output("git", "ls-tree", "-r", "--name-only", FIRST_RELEASE).splitlines()
+                if "/src/" in name}
+    added = output("git", "diff", "-M", "-l0", "--name-only", "--diff-filter=A", FIRST_RELEASE, "--", "*.java")
     return [name for name in (added + untracked()).splitlines() if name.partition("/src/")[2] not in released]
 
 

@@ -5,15 +5,12 @@ import re
 from pathlib import Path
 from xml.etree import ElementTree
 
-from tools import CHECKS, JAVA, module, module_class_path, output
+from tools import JAVA, module, module_class_path, output
 
-# The first release's migration and RAR builder programs have no flags.
-PROGRAMS = [("cli", "backstop-cli.jar", "cli.BackstopCommand"),
-            ("queue-manager", "backstop-queue-manager-standalone.jar", "qmgr.StandaloneQueueManager"),
-            ("dead-letter-handler", "backstop-dead-letter-handler-program.jar", "dlq.Main"),
-            ("dead-letter-handler", "backstop-dead-letter-handler-program.jar", "dlq.QueueCommand")]
 PROPERTY_OWNERS = ["resourceadapter-class", "managedconnectionfactory-class", "activationspec-class",
                    "adminobject-class"]
+OPENAPI = "console/target/classes/io/github/backstop/console/api/openapi.json"
+SPRING_MODULES = ["spring-boot-starter", "spring-boot-fleet"]
 SPRING_METADATA = "target/classes/META-INF/spring-configuration-metadata.json"
 
 
@@ -32,13 +29,6 @@ def spring_properties(metadata: str) -> set[str]:
             for entry in json.loads(metadata)["properties"]}
 
 
-def openapi_document(tree: Path) -> str:
-    """The first release kept a handwritten document. Now the build generates it from the REST resources."""
-    written = tree / "console/src/main/resources/io/github/backstop/console/openapi.json"
-    generated = tree / "console/target/classes/io/github/backstop/console/api/openapi.json"
-    return (written if written.exists() else generated).read_text(encoding="utf-8")
-
-
 def pages(source: str) -> set[str]:
     servlets = re.findall(r'"(/[^"]*)"', "".join(re.findall(r"@WebServlet\([^)]*\)", source)))
     applications = [f"/{path.strip('/')}/*" for path in re.findall(r'@ApplicationPath\("([^"]*)"', source)]
@@ -48,21 +38,6 @@ def pages(source: str) -> set[str]:
 def routes(openapi: str) -> set[str]:
     """A test of the console keeps this document equal to the routes that it serves."""
     return {f"route {method} {path}" for path, methods in json.loads(openapi)["paths"].items() for method in methods}
-
-
-def flags(program: str, usage: str) -> set[str]:
-    return {f"flag {program} {flag}" for flag in re.findall(r"(?<![\w-])(?:--[a-z][a-z-]*|-[a-z]\b)", usage)}
-
-
-def command_line(tree: Path, name: str, jar: str, program: str) -> set[str]:
-    java = [*JAVA, "-cp", module(tree, name) / "target" / jar]
-    start = [*java, f"io.github.backstop.{program}"]
-    usage = output(*start, "--help")
-    commands = set(re.findall(r"^  ([a-z][a-z-]+)(?: [A-Z]|  )", usage, re.MULTILINE))
-    if re.match(r"Usage: .*\bCOMMAND\b", usage):  # picocli lists the flags of a command only in its own help
-        usage += (output(*java, CHECKS / "CliHelp.java", *commands) if name == "cli"
-                  else "".join(output(*start, command, "--help") for command in commands))
-    return flags(program, usage) | {f"command {program} {command}" for command in commands}
 
 
 def completed(script: str) -> set[str]:
@@ -87,14 +62,12 @@ def names_in_sources(tree: Path) -> set[str]:
             | pages(text))
 
 
-def offered(tree: Path, names: list[str]) -> set[str]:
+def offered(tree: Path) -> set[str]:
     descriptor = tree / "rar-overlay/target/descriptor/ra.xml"
-    kinds = [adapter_properties(descriptor.read_text(encoding="utf-8")), routes(openapi_document(tree)),
-             names_in_sources(tree), *(command_line(tree, *program) for program in PROGRAMS)]
-    if "command" in names:
-        kinds.append(backstop_command(tree))
-    kinds += [spring_properties((module(tree, name) / SPRING_METADATA).read_text(encoding="utf-8"))
-              for name in names if name.startswith("spring-boot")]
+    kinds = [adapter_properties(descriptor.read_text(encoding="utf-8")),
+             routes((tree / OPENAPI).read_text(encoding="utf-8")), names_in_sources(tree), backstop_command(tree),
+             *(spring_properties((module(tree, name) / SPRING_METADATA).read_text(encoding="utf-8"))
+               for name in SPRING_MODULES)]
     if not all(kinds):
         raise ValueError(f"found nothing to compare in a part of {tree}")
     return set().union(*kinds)

@@ -1,24 +1,22 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: Apache-2.0
-"""`record_release.py RELEASE` builds a release from Git, and records what it offers in the directory `releases`."""
+"""Builds the latest release from Git, and records what it offers in the directory `releases`."""
 import io
 import shutil
-import sys
 import tarfile
 import tempfile
-from itertools import takewhile
 from pathlib import Path
 
-from compatibility import RECORDS, classes, recorded_names
+from api import listed_tasks
+from compatibility import CLASSES, NAMES, TYPES, api_modules
 from names import offered
-from tools import CHECKS, JAVA, RELEASES, module, output, tool
+from tools import CHECKS, JAVA, LATEST_RELEASE, output, tool
 
 
-def build(release: str, tree: Path) -> None:
-    output("git", "archive", "-o", tree / "release.zip", release)
+def build(tree: Path) -> None:
+    output("git", "archive", "-o", tree / "release.zip", LATEST_RELEASE)
     shutil.unpack_archive(tree / "release.zip", tree)
-    modules = ",".join(str(module(tree, name).relative_to(tree)) for name in [*RELEASES[release], "console"])
-    output("mvn", "-B", "-q", "-f", tree, "package", "-Plint", "-Dmaven.test.skip=true", "-pl", modules, "-am")
+    output("mvn", "-B", "-q", "-f", tree, "package", "-Plint", "-DskipTests")
 
 
 def record_classes(directories: list[Path], target: Path) -> Path:
@@ -32,19 +30,17 @@ def record_classes(directories: list[Path], target: Path) -> Path:
     return target
 
 
-def record(release: str, tree: Path) -> None:
-    earlier = takewhile(lambda other: other != release, RELEASES)
-    added = offered(tree, RELEASES[release]).difference(*map(recorded_names, earlier))
-    (RECORDS / f"{release}.txt").write_text("".join(f"{name}\n" for name in sorted(added)), encoding="utf-8")
-    record_classes(classes(tree, RELEASES[release]), RECORDS / f"{release}.tar.xz")
+def record(tree: Path) -> None:
+    types = {name for task in listed_tasks() for name in task.types}
+    for file, lines in [(NAMES, offered(tree)), (TYPES, types)]:
+        file.write_text("".join(f"{line}\n" for line in sorted(lines)), encoding="utf-8")
+    record_classes([directory / "target/classes" for directory in api_modules(tree)], CLASSES)
 
 
 def main() -> None:
-    if len(sys.argv) != 2 or sys.argv[1] not in RELEASES:
-        sys.exit(f"Name one of the RELEASES in tools.py: {' '.join(RELEASES)}")
     with tempfile.TemporaryDirectory() as tree:
-        build(sys.argv[1], Path(tree))
-        record(sys.argv[1], Path(tree))
+        build(Path(tree))
+        record(Path(tree))
 
 
 if __name__ == "__main__":

@@ -6,7 +6,6 @@ import tempfile
 import unittest
 from pathlib import Path
 
-import api
 import compatibility
 import failures
 import links
@@ -14,7 +13,7 @@ import lint
 import messages
 import names
 import record_release
-from tools import JAVA, RELEASES, output
+from tools import JAVA, output
 
 HEADER = "// SPDX-License-Identifier: Apache-2.0\npackage sample;\n"
 
@@ -87,33 +86,35 @@ class Checks(unittest.TestCase):
                  "generic": (interface, "java.util.List<String> ids();", "java.util.List<Long> ids();"),
                  "thrown": (plain, "protected void a() { }", "protected void a() throws Exception { }"),
                  "nested": (interface, "record Depth(int n) { }", "record Depth(int n, int most) { }"),
-                 "hidden": ("interface Port { %s }", "record Depth(int n) { }", "record Depth() { }"),
-                 "a.internal": (plain, "public int depth;", ""),
-                 "a.internal.b": (plain, "public int depth;", ""),
-                 "a.internals": (plain, "public int depth;", "")}
+                 "unlisted": (plain, "public int depth;", ""),
+                 "field": (plain, "public int depth;", "")}
         old = self.classes({package: form % before for package, (form, before, _) in cases.items()})
         new = self.classes({package: form % after for package, (form, _, after) in cases.items()})
         record = record_release.record_classes([old], old / "release.tar.xz")
+        listed = {f"{package}.Port" for package in cases if package != "unlisted"} | {"nested.Port$Depth"}
         found = compatibility.japicmp(compatibility.recorded_jar(record, old / "old.jar"),
-                                      compatibility.jar([new], new / "new.jar"), [])
+                                      compatibility.jar([new], new / "new.jar"), listed, [])
         self.assertCountEqual(["removed.Port.b(int,int):METHOD_REMOVED", "removed.Port.getDepth():METHOD_REMOVED",
                                "added.Port.pause():METHOD_ADDED_TO_INTERFACE",
                                "generic.Port.ids():METHOD_RETURN_TYPE_GENERICS_CHANGED",
                                "thrown.Port.a():METHOD_NOW_THROWS_CHECKED_EXCEPTION",
                                "nested.Port$Depth.Port$Depth(int):CONSTRUCTOR_REMOVED",
-                               "a.internals.Port.depth:FIELD_REMOVED"], found)
+                               "field.Port.depth:FIELD_REMOVED"], found)
 
-    def test_a_new_public_type_is_listed_or_internal(self) -> None:
-        public = "public class Port { }"
-        classes = self.classes({"fresh": public, "io.github.backstop.listed": public, "a.internal.b": public,
-                                "released": "public class Port { public enum New { } private enum Own { } }",
-                                "hidden": "interface Port { enum Inner { } }"})
-        [task] = api.tasks("| [Stop a port](a.md) | `ejb-module` | `listed` | `Port` |")
-        self.assertEqual(["fresh.Port", "released.Port$New"], api.unlisted(classes, {"released.Port", *task.types}))
+    def test_a_removal_passes_if_the_newest_section_of_the_changelog_names_it(self) -> None:
+        for change, name in [("message BSTP0301W", "BSTP0301W"), ("route get /api/ports", "GET api/ports"),
+                             ("ra.xml property a.Spec useJNDI java.lang.Boolean false", "useJNDI=true"),
+                             ("Spring property backstop.a-b java.lang.Long 5", "backstop.a-b"),
+                             ("command line backstop put --old", "put --old"), ("a.Port:CLASS_REMOVED", "Port"),
+                             ("a.Port.pause(int,java.lang.String):METHOD_REMOVED", "Port.pause()")]:
+            with self.subTest(change):
+                self.assertEqual([], compatibility.unannounced([change], f"## New\n`{name}` is gone.\n## Old\n"))
+                for page in (f"## New\n## Old\n`{name}`", f"## New\n{name}", f"## New\n`{compatibility.key(change)}s`"):
+                    self.assertEqual(1, len(compatibility.unannounced([change], page)), page)
 
     def test_the_records_have_each_kind_of_name(self) -> None:
-        self.assertEqual({"Spring", "command", "flag", "message", "metric", "page", "ra.xml", "route"},
-                         {name.split()[0] for release in RELEASES for name in compatibility.recorded_names(release)})
+        self.assertEqual({"Spring", "command", "message", "metric", "page", "ra.xml", "route"},
+                         {name.split()[0] for name in compatibility.recorded(compatibility.NAMES)})
 
     def test_a_spring_property_keeps_its_name_type_and_default(self) -> None:
         metadata = '{"properties": [{"name": "backstop.a", "type": "Long", "defaultValue": 5, "description": "Text"}]}'
@@ -128,8 +129,7 @@ class Checks(unittest.TestCase):
                       "<config-property-name>old</config-property-name></config-property></adminobject>")
         for read, text in [(names.adapter_properties, descriptor),
                            (names.routes, '{"paths": {"/old": {"get": {}}}}'),
-                           (names.completed, 'function _picocli_backstop_put() {\n  local arg_opts="--old"\n}'),
-                           (lambda usage: names.flags("cli", usage), "  --old N  --json")]:
+                           (names.completed, 'function _picocli_backstop_put() {\n  local arg_opts="--old"\n}')]:
             with self.subTest(text):
                 self.assertEqual([], compatibility.removed(read(text), read(text)))
                 self.assertIn("old", compatibility.removed(read(text), read(text.replace("old", "new")))[0])

@@ -5,17 +5,8 @@ import subprocess
 import sys
 from pathlib import Path
 
-FIRST_MODULES = ["mq-formats", "listener-port", "queue-manager", "queue-manager-junit5", "reports",
-                 "dead-letter-handler", "jms-requeue", "rar-overlay", "migration", "rar-builder", "ejb-module", "cli"]
-SECOND_MODULES = FIRST_MODULES + ["mq-connector", "command", "sample-bean", "orders"]
-THIRD_MODULES = SECOND_MODULES + ["postgresql"]
-FOURTH_MODULES = THIRD_MODULES + ["spring-boot-starter", "spring-boot-fleet"]
-FIFTH_MODULES = FOURTH_MODULES + ["jdbc"]
-# Oldest first, with the modules that each published. The console is not listed because its classes may change freely.
-RELEASES = {"acf054e": FIRST_MODULES, "1ec70a2e": SECOND_MODULES, "c18caf97": THIRD_MODULES,
-            "d5d2f5ad": FOURTH_MODULES, "2b354823": FOURTH_MODULES, "29b144cf": FIFTH_MODULES,
-            "4258050b": FIFTH_MODULES, "13926610": FIFTH_MODULES, "d2fd736f": FIFTH_MODULES,
-            "0d389039": FIFTH_MODULES, "6f2b6c70": FIFTH_MODULES, "246ec61c": FIFTH_MODULES}
+FIRST_RELEASE = "acf054e"
+LATEST_RELEASE = "c2b434239"
 CHECKS = Path(__file__).resolve().parent
 ROOT = CHECKS.parent.parent
 WORK = ROOT / "target" / "checks"

@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Records the code on the class path: {@code Recorder steps.txt RELEASE.jsonl}. See the README beside steps.txt. */
+/** Records the code on the class path: {@code Recorder steps.txt answers.jsonl}. See the README beside steps.txt. */
 public final class Recorder {
 
     private Recorder() { }

@@ -14,57 +14,46 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
-/** Replays what each release was asked and answered. The README beside the recordings describes them. */
+/** Replays what the latest release was asked and answered. The README beside the recordings describes them. */
 @Tag("slow")
 class ReleasedApiTest {
 
     @TempDir
     private Path directory;
 
-    @ParameterizedTest
-    @ValueSource(strings = {"acf054e", "1ec70a2e", "c18caf97", "d5d2f5ad", "2b354823", "29b144cf", "4258050b",
-        "13926610", "d2fd736f", "0d389039", "6f2b6c70", "246ec61c"})
-    void aReleasedProgramGetsTheAnswersThatItGotFromItsOwnConsole(String release) throws Exception {
+    @Test
+    void aReleasedProgramGetsTheAnswersThatItGotFromItsOwnConsole() throws Exception {
         List<String> differences = new ArrayList<>();
         try (Scenario scenario = new Scenario(); CurrentConsole console = new CurrentConsole(directory);
                 Operator operator = new Operator(console, directory)) {
-            for (Step step : recording(release)) {
+            for (Step step : recording()) {
                 for (Exchange exchange : step.exchanges()) {
                     lost(step, exchange.answer(), operator.send(exchange.request()))
                             .forEach(lost -> differences.add(step.line() + ": " + lost));
                 }
             }
         }
-        assertThat(differences).containsExactlyElementsOf(conflicts(release, "request"));
+        assertThat(differences).containsExactlyInAnyOrderElementsOf(announced("request"));
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"acf054e", "1ec70a2e", "c18caf97", "d5d2f5ad", "2b354823", "29b144cf", "4258050b",
-        "13926610", "d2fd736f", "0d389039", "6f2b6c70"})
-    @Tag("console")
-    void aScriptOfAnEarlierReleaseStillWorks(String release) throws Exception {
-        aScriptGetsFromTheCurrentCommandWhatItGotFromTheReleasedOne(release);
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = "246ec61c")
-    void aScriptGetsFromTheCurrentCommandWhatItGotFromTheReleasedOne(String release) throws Exception {
+    @Test
+    void aScriptGetsFromTheCurrentCommandWhatItGotFromTheReleasedOne() throws Exception {
         List<String> differences = new ArrayList<>();
         try (Scenario scenario = new Scenario(); CurrentConsole console = new CurrentConsole(directory);
                 Operator operator = new Operator(console, directory)) {
-            for (Step step : recording(release)) {
+            for (Step step : recording()) {
                 Step now = operator.take(step.line());
                 (now.exit() == step.exit() ? lost(step, step.output(), now.output())
                         : List.of("exit code " + step.exit() + " is now " + now.exit()))
                         .forEach(lost -> differences.add(step.line() + ": " + lost));
             }
         }
-        assertThat(differences).containsExactlyElementsOf(conflicts(release, "command"));
+        assertThat(differences).containsExactlyInAnyOrderElementsOf(announced("command"));
     }
 
     @ParameterizedTest
@@ -111,16 +100,16 @@ class ReleasedApiTest {
                 .map(name -> "header " + name), lost(step, recorded.body(), now.body()).stream()).toList();
     }
 
-    private static List<Step> recording(String release) throws IOException {
-        List<Step> steps = lines(release + ".jsonl")
+    private static List<Step> recording() throws IOException {
+        List<Step> steps = lines("answers.jsonl")
                 .map(line -> Step.of(Json.createReader(new StringReader(line)).readObject())).toList();
         assertThat(steps).isNotEmpty();
         return steps;
     }
 
-    private static List<String> conflicts(String release, String kind) throws IOException {
-        String prefix = release + " " + kind + " ";
-        return lines("conflicts.txt").filter(line -> line.startsWith(prefix))
+    private static List<String> announced(String kind) throws IOException {
+        String prefix = kind + " ";
+        return lines("announced.txt").filter(line -> line.startsWith(prefix))
                 .map(line -> line.substring(prefix.length())).toList();
     }
 

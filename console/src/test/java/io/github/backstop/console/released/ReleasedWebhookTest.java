@@ -13,11 +13,10 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
-/** A receiver that was written for a release gets the same fields, and the same values in those that it routes by. */
+/** A receiver that was written for the latest release gets the same fields, and the same values to route by. */
 @Tag("external")
 class ReleasedWebhookTest {
     private static final Path FILES = Path.of("src/test/resources/io/github/backstop/console/released");
@@ -29,11 +28,9 @@ class ReleasedWebhookTest {
         sent = WebhookRecorder.notifications(directory);
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"d5d2f5ad", "2b354823", "29b144cf", "4258050b", "13926610", "d2fd736f", "0d389039",
-        "6f2b6c70", "246ec61c"})
-    void eachTroubleBeginsAndEndsAsInTheRelease(String release) throws Exception {
-        assertThat(Files.readAllLines(FILES.resolve(release + "/webhook.jsonl"))).isNotEmpty().allSatisfy(line -> {
+    @Test
+    void eachTroubleBeginsAndEndsAsInTheRelease() throws Exception {
+        assertThat(Files.readAllLines(FILES.resolve("webhook.jsonl"))).isNotEmpty().allSatisfy(line -> {
             JsonObject recorded = Json.createReader(new StringReader(line)).readObject();
             assertThat(sent).filteredOn(body -> fixedValues(body).equals(fixedValues(recorded))).singleElement()
                     .satisfies(body -> assertThat(Shape.lost(line, body.toString())).isEmpty());

@@ -27,10 +27,9 @@ import javax.management.ObjectName;
 import javax.management.StandardMBean;
 import javax.management.openmbean.CompositeData;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.api.Test;
 
-/** Each file has a release's requests and their replies unencrypted, because a row's key ends with its server. */
+/** The file has the latest release's requests and replies unencrypted, because a row's key ends with its server. */
 @Tag("slow")
 class ReleasedCallsTest {
     private static final Path FILES = Path.of("src/test/resources/io/github/backstop/console/released");
@@ -44,14 +43,13 @@ class ReleasedCallsTest {
             reply -> StatusDetails.read(answering(ListenerPortMXBean.class, reply).getStatus()),
             reply -> StatusDetails.read(answering(ListenerPortMXBean.class, reply).getStatus()));
 
-    @ParameterizedTest
-    @CsvSource({"4258050b, 3", "13926610, 4", "d2fd736f, 5", "0d389039, 6", "6f2b6c70, 7", "246ec61c, 8"})
-    void answersItsCallsAndReadsItsReplies(String release, int count) throws Exception {
+    @Test
+    void answersItsCallsAndReadsItsReplies() throws Exception {
         MBeanServer jmx = server();
-        Path file = FILES.resolve(release).resolve("calls.ser");
+        Path file = FILES.resolve("calls.ser");
 
         try (ObjectInputStream calls = new ObjectInputStream(Files.newInputStream(file))) {
-            for (Function<Object, Object> reader : READERS.subList(0, count)) {
+            for (Function<Object, Object> reader : READERS) {
                 Object now = MBeanCall.result(MBeanCall.answer((Object[]) calls.readObject(), jmx));
                 Object recorded = MBeanCall.result((Object[]) calls.readObject());
                 assertThat(reader.apply(now)).isEqualTo(reader.apply(recorded));

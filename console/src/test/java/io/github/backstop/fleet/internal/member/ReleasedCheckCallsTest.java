@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 /** The file has the requests that the check has made since 0.11.0, and their replies, unencrypted. Never change it. */
 class ReleasedCheckCallsTest {
     private static final Path FILE =
-            Path.of("src/test/resources/io/github/backstop/console/released/6f2b6c70/check-calls.ser");
+            Path.of("src/test/resources/io/github/backstop/console/released/check-calls.ser");
     private static final Finding OF_PORT = Rule.COUNTS_FAILURES.of("port LP.ORDERS", "it counts", "set the profile");
     private static final ServerReport OF_SERVER = new ServerReport(Optional.of(new NodeId("1", "set another")),
             List.of(Rule.WRAPPED_POSTGRESQL_XA.of("pool shop", "it is wrapped", "use the other class")));
