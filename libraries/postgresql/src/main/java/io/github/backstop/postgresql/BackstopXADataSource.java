@@ -9,7 +9,6 @@ import io.github.backstop.jdbc.internal.TrialScans;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Hashtable;
-import java.util.concurrent.atomic.AtomicBoolean;
 import javax.naming.Context;
 import javax.naming.Name;
 import javax.naming.Reference;
@@ -29,7 +28,6 @@ import org.postgresql.xa.PGXADataSource;
 public class BackstopXADataSource extends PGXADataSource implements ObjectFactory {
     private static final String STATE_DIRECTORY = "stateDirectory";
 
-    private final AtomicBoolean warnedOfUncertainVote = new AtomicBoolean();
     private volatile String stateDirectory = "";
 
     /** Creates a data source with the driver's defaults. */
@@ -68,7 +66,7 @@ public class BackstopXADataSource extends PGXADataSource implements ObjectFactor
     private XAConnection connect(PostgresLogin login, CrashRecoveryGate gate) throws SQLException {
         Connection physical = TrialScans.observe(login, () -> getConnection(login.user(), login.password()));
         try {
-            return new PostgresConnection(physical.unwrap(BaseConnection.class), login, gate, warnedOfUncertainVote);
+            return new PostgresConnection(physical.unwrap(BaseConnection.class), login, gate);
         } catch (SQLException | RuntimeException e) {
             physical.close();
             throw e;

@@ -67,14 +67,13 @@ final class WatchedObject implements InvocationHandler {
 
     private Object execute(Method method, Object[] arguments) throws Throwable {
         String sql = String.valueOf(arguments == null ? preparedSql : arguments[0]);
-        try {
-            Object result = method.invoke(target, arguments);
-            watch.executed((Statement) target, sql);
-            return result;
-        } catch (InvocationTargetException e) {
-            watch.executionFailed(sql, e.getCause());
-            throw e.getCause();
-        }
+        return watch.execute((Statement) target, sql, () -> {
+            try {
+                return method.invoke(target, arguments);
+            } catch (InvocationTargetException e) {
+                throw e.getCause();
+            }
+        });
     }
 
     /** Watched even between branches, because pools keep statements. */

@@ -33,7 +33,16 @@ class CaughtFailureTest extends BeanFixture {
                 create function "Büche's (neu)"() returns void language sql as 'select book()';
                 create function rate() returns int stable language sql as 'select 1';
                 create function seen() returns trigger language plpgsql as 'begin return new; end';
-                create view books as select book()::text""");
+                create view books as select book()::text;
+                create function disguised() returns text stable language sql as 'select book()::text';
+                create function conflict() returns int language plpgsql as 'begin raise deadlock_detected; end';
+                create table customer (id int, deleted boolean);
+                insert into customer values (1, false);
+                create function mark() returns trigger language plpgsql
+                    as 'begin update customer set deleted = true; return null; end';
+                create trigger mark before delete on customer for each row execute function mark();
+                create table numbered (n serial, id text unique);
+                insert into numbered (id) values ('secret')""");
     }
 
     @ParameterizedTest
@@ -59,28 +68,70 @@ class CaughtFailureTest extends BeanFixture {
 
     @ParameterizedTest
     @ValueSource(strings = {"select rate(), random(), gen_random_uuid() from seen", "select * from booking",
-        "select 'book()', 'x''); drop table seen; --'", "delete from invoice returning n", "savepoint s",
-        "set local statement_timeout = 60000", "select pg_advisory_xact_lock(1)"})
+        "select 'book()', 'x''); drop table seen; --'", "select from seen for update", "savepoint s",
+        "set local statement_timeout = 60000", "select pg_advisory_xact_lock(1)", "select nextval('numbered_n_seq')",
+        "set transaction isolation level serializable; select from seen", "select 1; select 2", "do 'begin end'"})
     void aReadMayComeBeforeTheId(String sql) throws Exception {
         assertThat(transactions.run(duplicateAfter(sql))).isEmpty();
+        assertThat(transactions.run(true, duplicateAfter(sql))).isEmpty();
+        assertThat(log.lines()).isEmpty();
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"select public.BOOK ()", "select \"Büche's (neu)\"()", "select lo_create(0)",
-        "select query_to_xml('select book()', true, true, '')", "select pg_notify('a', 'b')", "truncate invoice",
+    @ValueSource(strings = {"/* a hint */ -- a comment\n INSERT into seen values ('secret');",
+        "insert into seen values ('a; b'), ('secret')", "insert into numbered (id) values ('secret') returning n"})
+    void theIdMayComeInAnyInsert(String sql) throws Exception {
+        assertThat(transactions.run(connection -> catchFailure(connection, sql))).isEmpty();
+        assertThat(transactions.run(connection -> {
+            execute(connection, "select 1");
+            catchFailure(connection, sql);
+        })).isEmpty();
+    }
+
+    @Test
+    void anotherFailureAfterAReadIsRefused() throws Exception {
+        assertRefused(transactions.run(connection -> {
+            execute(connection, "select 1");
+            catchFailure(connection, "select 1 / 0");
+        }), "22012");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"select public.BOOK ()", "select \"Büche's (neu)\"()", "select lo_from_bytea(0, 'a')",
+        "select query_to_xml('select book()', true, true, '')", "truncate invoice", "delete from customer",
+        "select * from books", "select disguised()",
         "select 1 into other where false", "do 'begin perform book(); end'", "explain analyze " + ROW})
     void aWriteThatCountsNoRowIsRefused(String sql) throws Exception {
         assertRefused(transactions.run(duplicateAfter(sql)), "23505");
     }
 
     @Test
-    void aVoteByTextWarnsOnceForTheDataSource() throws Exception {
-        try (Transactions second = new Transactions(source)) {
-            assertThat(transactions.run(duplicateAfter("select 'secret', * from books"))).isEmpty();
-            assertThat(second.run(duplicateAfter("select 1"))).isEmpty();
-        }
+    void workThatKeepsNoLockCommits() throws Exception {
+        assertThat(transactions.run(duplicateAfter("select lo_create(4711)"))).isEmpty();
 
-        assertThat(log.lines()).singleElement().asString().startsWith("BSTP2819W").doesNotContain("secret");
+        assertThat(database.sql("select oid from pg_largeobject_metadata")).containsExactly("4711");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {ROW, "select * from books"})
+    void aWriteAfterTheDuplicateIsRefused(String sql) throws Exception {
+        assertRefused(transactions.run(connection -> {
+            duplicateAfter("select 1").run(connection);
+            execute(connection, sql);
+        }), "23505");
+
+        assertThat(invoices()).isEmpty();
+    }
+
+    @Test
+    void theBeansOwnSavepointUndoesTheDuplicate() throws Exception {
+        assertThat(transactions.run(connection -> {
+            duplicateAfter("select 1", "savepoint own").run(connection);
+            execute(connection, "rollback to own");
+            execute(connection, ROW);
+        })).isEmpty();
+
+        assertThat(invoices()).containsExactly("1");
     }
 
     /** In a batch that read is the next message's, whose bean then never comes to its write. */
@@ -95,6 +146,10 @@ class CaughtFailureTest extends BeanFixture {
     @Test
     void aWriteInTheSameTextAsTheFailureIsRefused() throws Exception {
         assertRefused(transactions.run(connection -> catchFailure(connection, ROW + ";" + DUPLICATE)), "23505");
+        assertRefused(transactions.run(connection -> {
+            execute(connection, "select 1");
+            catchFailure(connection, ROW + ";" + DUPLICATE);
+        }), "23505");
     }
 
     @Test
@@ -116,13 +171,16 @@ class CaughtFailureTest extends BeanFixture {
     }
 
     @Test
-    void moreTextThanIsKeptIsRefused() throws Exception {
-        assertRefused(transactions.run(duplicateAfter("select '" + "x".repeat(1_000_000) + "'")), "23505");
+    void aConflictInTheInsertIsRefusedToo() throws Exception {
+        assertRefused(transactions.run(connection -> {
+            execute(connection, "select 1");
+            catchFailure(connection, "insert into invoice values (conflict())");
+        }), "40P01");
     }
 
     /** Liberty starts the branch only with the first statement. */
     @Test
-    void theDriversOwnObjectCountsFromBeforeTheBranchAndLaterWarns() throws Exception {
+    void theDriversOwnObjectCountsFromBeforeTheBranchAndLaterIfItWrites() throws Exception {
         CopyManager copy = transactions.connection().unwrap(PGConnection.class).getCopyAPI();
 
         assertRefused(transactions.run(connection -> {
@@ -133,8 +191,11 @@ class CaughtFailureTest extends BeanFixture {
                 assertThatThrownBy(() -> copy.copyIn("copy invoice from stdin", new StringReader("x\n")))
                         .isInstanceOf(SQLException.class)), "22P02");
 
+        assertRefused(transactions.run(connection -> {
+            copy.copyIn("copy invoice from stdin", new StringReader("1\n"));
+            catchFailure(connection, DUPLICATE);
+        }), "23505");
         assertThat(transactions.run(duplicateAfter())).isEmpty();
-        assertThat(log.lines()).last().asString().startsWith("BSTP2819W");
     }
 
     @Test
@@ -172,13 +233,13 @@ class CaughtFailureTest extends BeanFixture {
     }
 
     @Test
-    void aUserWhoCannotLookUpFunctionsIsRefused() throws Exception {
+    void aUserWhoCannotLookUpLocksIsRefused() throws Exception {
         execute(transactions.connection(), "set role shop");
-        database.sql("grant all on seen to shop; revoke select on pg_proc from public");
+        database.sql("grant all on seen to shop; revoke select on pg_locks from public");
         try {
             assertRefused(transactions.run(duplicateAfter("select 1")), "23505");
         } finally {
-            database.sql("grant select on pg_proc to public");
+            database.sql("grant select on pg_locks to public");
         }
         assertThat(transactions.run(duplicateAfter("select 1"))).isEmpty();
     }

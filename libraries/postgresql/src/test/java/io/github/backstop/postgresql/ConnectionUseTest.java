@@ -216,6 +216,7 @@ class ConnectionUseTest extends BeanFixture {
                 execute(connection, "set transaction isolation level serializable");
                 assertThat(valueOf(connection, "select current_setting('transaction_isolation')"))
                         .isEqualTo("serializable");
+                execute(connection, "insert into invoice values (" + message + ")");
             }
         })).isEmpty();
     }

@@ -95,7 +95,7 @@ class DuplicatesIT {
                 checkReports(port, running, server.output().substring(logged));
             }
             assertThat(database.inDoubt()).isEmpty();
-            assertThat(server.output()).containsOnlyOnce("BSTP2819W").doesNotContain("BSTP5002E", "BSTP5052E");
+            assertThat(server.output()).doesNotContain("BSTP5002E", "BSTP5052E");
         }
     }
 

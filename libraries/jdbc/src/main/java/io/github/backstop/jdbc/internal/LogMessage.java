@@ -24,9 +24,6 @@ public enum LogMessage {
     OUTCOME_UNKNOWN("BSTP2817E", "%s: transaction branch %s is not rolled back, because %s cannot be read and may "
             + "hold its commit; its rows stay locked; repair that directory or set stateDirectory, and run recovery"),
     NOT_PREPARED("BSTP2818W", "%s: transaction branch %s could not be prepared: %s"),
-    UNCERTAIN_VOTE("BSTP2819W", "%s: a transaction commits without its work in this database, because the application "
-            + "caught an SQL failure (SQLSTATE %s) and seems to have only read before; a hidden write, as behind a "
-            + "view, would be lost; avoid the failure, as with ON CONFLICT DO NOTHING; this is logged once"),
     WATCHING("BSTP5000I", "%s: the database does not list transaction branch %s, so it has probably ended; Backstop "
             + "looks for it for %d more seconds, and carries out its %s if it appears"),
     HEURISTIC("BSTP5001E", "%s: the decision was to %s transaction branch %s, but the database reports a heuristic "

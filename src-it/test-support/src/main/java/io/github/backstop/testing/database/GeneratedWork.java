@@ -118,7 +118,7 @@ public final class GeneratedWork {
     }
 
     /** Nothing has failed, or the bean has undone its failure, or it has met a duplicate after reads alone. */
-    private static boolean mustAgree(List<BeanStep> steps, CarelessBean bean) {
+    private boolean mustAgree(List<BeanStep> steps, CarelessBean bean) {
         if (bean.failed.isEmpty()) {
             return true;
         }
@@ -126,8 +126,13 @@ public final class GeneratedWork {
         if (last == BeanStep.UNDO) {
             return !bean.failed.contains(last);
         }
-        return last == BeanStep.DUPLICATE
-                && steps.subList(0, steps.size() - 1).stream().allMatch(step -> step.kind == BeanStep.Kind.READ);
+        return last == BeanStep.DUPLICATE && steps.subList(0, steps.size() - 1).stream().allMatch(this::isPlainRead);
+    }
+
+    /** On PostgreSQL, a change that counts no row may have had a trigger do its work. */
+    private boolean isPlainRead(BeanStep step) {
+        boolean changesNoRow = step == BeanStep.UPDATE_OF_NO_ROW || step == BeanStep.DELETE_OF_NO_ROW;
+        return step.kind == BeanStep.Kind.READ && !(changesNoRow && database.product() == DatabaseProduct.POSTGRESQL);
     }
 
     private List<Integer> rows() throws SQLException {
