@@ -31,6 +31,3 @@ export DB_PORT=5432
 export DB_NAME=shop
 export DB_USER='shop'
 export DB_PASSWORD='db-secret'
-
-# A port that stops must not fail the readiness check, which would hide the console.
-export BACKSTOP_HEALTH_DOWN=ADAPTER_STOPPED

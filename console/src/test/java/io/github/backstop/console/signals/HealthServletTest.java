@@ -12,8 +12,10 @@ import io.github.backstop.fleet.internal.ports.Ports;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.Base64;
+import java.util.List;
 import javax.management.MBeanServer;
 import javax.management.MBeanServerFactory;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -25,6 +27,11 @@ class HealthServletTest {
 
     private final MBeanServer server = MBeanServerFactory.newMBeanServer();
     private final Ports ports = new Ports(server);
+
+    @AfterEach
+    void forgetTheCauses() {
+        System.clearProperty(Readiness.PROPERTY);
+    }
 
     private Http ask(String path, String... header) throws Exception {
         HealthServlet health = new HealthServlet(ports);
@@ -38,7 +45,8 @@ class HealthServletTest {
     }
 
     @Test
-    void aStalledPortIsDownAndItsProblemIsShown() throws Exception {
+    void aStalledPortIsDownOnRequestAndItsProblemIsShown() throws Exception {
+        System.setProperty(Readiness.PROPERTY, "STALLED");
         new FakePort("orders", "STARTED").with("Stalled", true).with("Problem", "the bean <b> fails").in(server);
 
         Http http = ask("/health", "Authorization", "Basic " + Base64.getEncoder().encodeToString(
@@ -74,7 +82,11 @@ class HealthServletTest {
     }
 
     @Test
-    void isUpWhileNoPortWasStoppedByAMessage() throws Exception {
+    void byDefaultNoMessageFailsReadiness() throws Exception {
+        new FakePort("stalled", "STARTED").with("Stalled", true).in(server);
+        for (String cause : List.of("POISON", "SEQUENTIAL_FAILURES", "NO_PLACE_FOR_MESSAGE")) {
+            new FakePort(cause, "STOPPED").with("StoppedBy", cause).in(server);
+        }
         new FakePort("orders", "STARTED").in(server);
         new FakePort("returns", "STOPPED").with("StoppedBy", "OPERATOR").in(server);
 
@@ -86,7 +98,8 @@ class HealthServletTest {
     }
 
     @Test
-    void isNotReadyWhileAPortIsStoppedByPoisonAndTellsNobodyWhich() throws Exception {
+    void isNotReadyWhileAPortIsStoppedByAListedCauseAndTellsNobodyWhich() throws Exception {
+        System.setProperty(Readiness.PROPERTY, "POISON");
         FakePort.full("orders").in(server);
 
         Http http = ask("/health/ready");
@@ -103,7 +116,7 @@ class HealthServletTest {
         Http http = ask("/health", "Authorization", "Basic " + Base64.getEncoder().encodeToString(
                 "viewer:right".getBytes(StandardCharsets.UTF_8)));
 
-        assertThat(http.status).isEqualTo(503);
+        assertThat(http.status).isEqualTo(200);
         assertThat(http.body.toString()).contains("\"data\":{\"orders\":\"POISON: after 3 failed deliveries\"}");
     }
 

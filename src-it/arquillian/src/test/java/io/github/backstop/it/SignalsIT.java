@@ -53,7 +53,7 @@ class SignalsIT {
     }
 
     @Test
-    void isNotReadyWhileAMessageStopsThePortAndReadyAgainAfterItsStart() throws Exception {
+    void staysReadyWhileAMessageStopsThePort() throws Exception {
         ConsoleUser viewer = ConsoleUser.create("backstop-viewer");
         TestQueues.awaitStarted(port);
         assertThat(get(OURS).statusCode()).isEqualTo(200);
@@ -62,10 +62,10 @@ class SignalsIT {
         queues.send(PORT, List.of("throw it"));
         await().until(port::state, "STOPPED"::equals);
 
-        assertThat(get(OURS).statusCode()).isEqualTo(503);
-        assertThat(get(OURS).body()).contains("\"status\":\"DOWN\"").doesNotContain(PORT);
+        assertThat(get(OURS).statusCode()).isEqualTo(200);
+        assertThat(get(OURS).body()).contains("\"status\":\"UP\"").doesNotContain(PORT);
         assertThat(viewer.get("health/ready", "Authorization", viewer.basic()).body()).contains(PORT, "POISON");
-        assertThat(get(THE_SERVERS).statusCode()).as("MicroProfile Health of the server").isEqualTo(503);
+        assertThat(get(THE_SERVERS).statusCode()).as("MicroProfile Health of the server").isEqualTo(200);
         assertThat(get("backstop/metrics").statusCode()).as("without a login").isEqualTo(401);
         HttpResponse<String> metrics = viewer.get("metrics", "Authorization", viewer.basic());
         assertThat(metrics.headers().firstValue("Content-Type").orElse("")).startsWith("application/openmetrics-text");

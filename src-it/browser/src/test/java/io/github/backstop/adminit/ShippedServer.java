@@ -71,7 +71,6 @@ final class ShippedServer implements AutoCloseable {
                     "shop").awaitSuccess();
             Files.writeString(server.resolve("server.xml"),
                     shipped("liberty.xml").replace("\"9080\"", "\"" + port + "\""));
-            Files.copy(SETUP.resolve("bootstrap.properties"), server.resolve("bootstrap.properties"));
             Files.writeString(server.resolve("server.env"), "\nBACKSTOP_HOME=" + home + "\nOPERATOR_PASSWORD="
                     + AccentedPort.PASSWORD + "\n", StandardOpenOption.APPEND);
         }

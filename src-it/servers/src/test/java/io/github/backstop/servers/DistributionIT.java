@@ -163,7 +163,6 @@ class DistributionIT {
         Site home = Site.prepare("quick-start", "", mqPort, List.of());
         home.write(Files.readString(setup(edition, "liberty.xml")).replace("\"9080\"", "\"" + httpPort + "\""),
                 Liberty.SERVER + "server.xml");
-        home.write(Files.readString(setup("bootstrap.properties")), Liberty.SERVER + "bootstrap.properties");
         home.write("BACKSTOP_HOME=" + site.directory() + "\nOPERATOR_PASSWORD=" + PASSWORD + "\n",
                 Liberty.SERVER + "server.env");
         try (ServerProcess server = new Liberty().launch(home)) {

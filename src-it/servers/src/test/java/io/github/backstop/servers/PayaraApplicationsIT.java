@@ -81,13 +81,13 @@ class PayaraApplicationsIT extends ApplicationsContract {
     }
 
     @Test
-    void aPortWhoseBeanCannotBeCreatedWarnsAndIsNotUp() throws Exception {
+    void aPortWhoseBeanCannotBeCreatedWarnsAndIsStalled() throws Exception {
         awaitState(portOf(ProbeBean.UNRESOLVED), "STARTED");
         assertThat(Http.get(httpPort(), "/backstop/health")).contains("UP").doesNotContain("DOWN");
 
         backend.send(ProbeBean.UNRESOLVED.destination(), "waits");
 
-        await().untilAsserted(() -> assertThat(Http.get(httpPort(), "/backstop/health")).contains("DOWN"));
+        await().until(() -> portOf(ProbeBean.UNRESOLVED).text("Condition"), "STALLED"::equals);
         assertThat(server.output().lines().filter(line -> line.contains("UNRESOLVED")))
                 .anyMatch(Pattern.compile("BSTP\\d+[WE]").asPredicate());
         await().untilAsserted(() ->

@@ -63,16 +63,6 @@ class InstallationTest {
     }
 
     @Test
-    void aPoisonMessageDoesNotFailReadiness() throws Exception {
-        TestCell cell = new TestCell(directory);
-        cell.migrate();
-
-        for (String file : List.of("payara.sh", "wildfly.cli", "liberty-jvm.options")) {
-            assertThat(cell.written(file)).containsPattern("backstop.health.down(:add\\(value)?=ADAPTER_STOPPED\\)?\n");
-        }
-    }
-
-    @Test
     void retryForIsSuggestedAndNotSet() throws Exception {
         TestCell cell = new TestCell(directory);
 

@@ -158,13 +158,10 @@ class ContentsIT {
         }
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"payara.asadmin", "wildfly.cli", "javax/wildfly.cli", "bootstrap.properties",
-        "production/settings.sh", "kubernetes/backstop.yaml"})
-    void noSetUpLetsPoisonFailTheReadiness(String file) {
-        String reasons = file.startsWith("kubernetes") ? "ADAPTER_STOPPED,MISSING,REFUSED #.*" : "ADAPTER_STOPPED";
-        assertThat(full.home().resolve("setup").resolve(file)).content()
-                .containsPattern("(?mi)^[^#\n]*backstop.health.down(:add\\(value=|=|: )" + reasons + "\\)?$");
+    @Test
+    void onlyAPodWithoutItsApplicationOrAdapterIsUnready() {
+        assertThat(full.home().resolve("setup/kubernetes/backstop.yaml")).content()
+                .contains("BACKSTOP_HEALTH_DOWN: ADAPTER_STOPPED,MISSING,REFUSED #");
     }
 
     @Test

@@ -116,10 +116,9 @@ public final class AsadminCommands {
 
     /** Returns the lines that set the system properties. */
     static String systemProperties(ServerPlan plan) {
-        return "asadmin create-system-properties " + ServerSettings.READINESS_PROPERTY + "=" + ServerSettings.READINESS
-                + "\n" + lines(plan.setup().runtime().propertiesOn(TargetServer.PAYARA).entrySet().stream()
-                        .map(property -> command(List.of("create-system-properties"),
-                                Quoting.properties(Map.ofEntries(property)))));
+        return lines(plan.setup().runtime().propertiesOn(TargetServer.PAYARA).entrySet().stream()
+                .map(property -> command(List.of("create-system-properties"),
+                        Quoting.properties(Map.ofEntries(property)))));
     }
 
     static String lines(Stream<List<String>> commands) {

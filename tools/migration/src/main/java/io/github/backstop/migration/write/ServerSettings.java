@@ -14,9 +14,6 @@ import java.util.stream.Stream;
 
 /** What each new server needs besides the migrated resources. */
 final class ServerSettings {
-    static final String READINESS_PROPERTY = "backstop.health.down";
-    /** A poison message stops a port on every replica, so only a cause that one server has alone may fail it. */
-    static final String READINESS = "ADAPTER_STOPPED";
 
     private ServerSettings() { }
 

@@ -40,9 +40,7 @@ final class WildFlyCommands {
                 .append(". Before: deploy ").append(plan.namespace().adapter())
                 .append(plan.namespace() == Namespace.JAVAX ? " --name=backstop.rar --runtime-name=backstop.rar" : "")
                 .append("\n# Start each server that shares a queue manager with its own -Djboss.tx.node.id=<name>.\n");
-        String readiness = "/system-property=" + ServerSettings.READINESS_PROPERTY;
-        script.append("if (outcome != success) of " + readiness + ":read-resource\n" + readiness + ":add(value="
-                + ServerSettings.READINESS + ")\nend-if\nbatch\n");
+        script.append("batch\n");
         serverSettings(plan.setup());
         List<TransactionLevel> levels = Stream.concat(Stream.of(TransactionLevel.XA),
                 plan.pools().stream().map(PoolPlan::transactions)).distinct().toList();
