@@ -134,6 +134,8 @@ final class GuardedFiles extends NIOSequentialFileFactory {
                 inventory.used(getFileName());
             }
             super.open(maxIO, useExecutor);
+            // They hold the bodies, and a directory that was there before may be open to others.
+            StoreDirectory.restrict(getFile().toPath(), "rw-------");
             written.add(this);
             channel = new GuardedChannel(disk.opened(getFile().toPath(), channel), unforced);
         }

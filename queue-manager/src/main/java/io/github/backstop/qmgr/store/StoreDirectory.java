@@ -10,6 +10,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFileAttributeView;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.stream.Stream;
 
 /** The directory of a store: one process at a time, and a file that keeps room for a start on a full disk. */
@@ -37,7 +39,11 @@ final class StoreDirectory implements AutoCloseable {
         Path found = null;
         Inventory list = null;
         try {
+            boolean isNew = Files.notExists(path);
             Files.createDirectories(path);
+            if (isNew) {
+                restrict(path, "rwx------");
+            }
             Path lock = path.resolve(LOCK);
             file = FileChannel.open(lock, StandardOpenOption.CREATE, StandardOpenOption.READ,
                     StandardOpenOption.WRITE);
@@ -62,6 +68,14 @@ final class StoreDirectory implements AutoCloseable {
         lockFile = file;
         sign = found;
         inventory = list;
+    }
+
+    /** Has no effect on a file system without POSIX permissions. */
+    static void restrict(Path file, String permissions) throws IOException {
+        PosixFileAttributeView view = Files.getFileAttributeView(file, PosixFileAttributeView.class);
+        if (view != null) {
+            view.setPermissions(PosixFilePermissions.fromString(permissions));
+        }
     }
 
     private static FileLock lock(FileChannel file) throws IOException {
