@@ -23,6 +23,9 @@
       <p class="notice info">This body cannot be edited here: it is binary, too large, or mixes line endings.</p>
     @endif
     <label class="field">Replace the body with a file<input type="file" required="${editor.text().isEmpty()}"></label>
+    @if(editor.textFile())
+      <label><input type="checkbox" id="binary"> Send the file's bytes as they are. Otherwise it must be UTF-8 text.</label>
+    @endif
     @if(message.resendTarget().isEmpty())
       <label class="field">Target queue (the origin is unknown)<input name="target" required></label>
     @endif

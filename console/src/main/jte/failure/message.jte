@@ -39,6 +39,9 @@
           · <a href="${visit.link().with("view", "text").with("whole", "true").href()}#body">Show more</a>
         @endif
         @if(Originals.areAllowed())· <a href="${self.at("api/failed-message/body").href()}">Download</a>@endif
+        @if(Originals.areAllowed() && content.isReadableText() && !content.charset().equals("UTF-8"))
+          as UTF-8 · <a href="${self.at("api/failed-message/body").with("binary", "true").href()}">Stored bytes</a>
+        @endif
       `)
     </div>
     <div>

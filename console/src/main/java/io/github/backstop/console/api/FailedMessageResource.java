@@ -33,6 +33,7 @@ import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.StreamingOutput;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -110,19 +111,25 @@ public class FailedMessageResource {
     @GET
     @Path("failed-message/body")
     @Operation(summary = "Download a whole body. For operators only.")
-    @APIResponse(responseCode = "200", description = "The bytes, unconverted.", content = @Content(
+    @APIResponse(responseCode = "200", description = "A text message as UTF-8, any other as it is.", content = @Content(
             mediaType = MediaType.APPLICATION_OCTET_STREAM,
             schema = @Schema(type = SchemaType.STRING, format = "binary")))
-    public Response downloadBody(@Parameter(required = true) @QueryParam("id") String id) {
+    public Response downloadBody(@Parameter(required = true) @QueryParam("id") String id,
+            @Parameter(description = "The stored bytes, also of a text message.")
+            @QueryParam("binary") @Accepts(ValueRule.FLAG) @DefaultValue("false") Boolean binary) throws IOException {
         Requester requester = ConsoleApi.requester(request);
         requester.requireOperator("download a message");
         Originals.require("download a message");
         MessageDetail detail = read(id, 0);
-        // the length lets a client notice a download that broke off
-        int length = detail.content().bodyLength();
-        return attachment(out -> contents.download(id, out, requester),
-                detail.message().messageId().replaceAll("\\W", "-") + ".bin")
-                .header(HttpHeaders.CONTENT_LENGTH, length < 0 ? null : length).build();
+        String name = detail.message().messageId().replaceAll("\\W", "-")
+                + (!binary && detail.content().isReadableText() ? ".txt" : ".bin");
+        if (binary || !TextBody.needsConversion(detail.content())) {
+            return download(out -> contents.download(id, out, requester), name, detail.content().bodyLength());
+        }
+        ByteArrayOutputStream stored = new ByteArrayOutputStream();
+        contents.download(id, stored, requester);
+        byte[] text = TextBody.toUtf8(stored.toByteArray(), detail.content());
+        return download(out -> out.write(text), name, text.length);
     }
 
     @GET
@@ -151,7 +158,10 @@ public class FailedMessageResource {
                 @Content(mediaType = MediaType.APPLICATION_OCTET_STREAM,
                         schema = @Schema(type = SchemaType.STRING, format = "binary"))})
     public Message editAndResend(@Parameter(required = true) @QueryParam("id") String id,
-            @QueryParam("target") @DefaultValue("") String target, InputStream body) throws IOException {
+            @QueryParam("target") @DefaultValue("") String target,
+            @Parameter(description = "Convert text also for a message that is not declared as text.")
+            @QueryParam("convert") @Accepts(ValueRule.FLAG) @DefaultValue("false") Boolean convert,
+            InputStream body) throws IOException {
         Originals.require("edit messages");
         String type = Objects.requireNonNullElse(request.getHeader(HttpHeaders.CONTENT_TYPE), "");
         byte[] edited = RequestText.bytes(body, MessageContents.MAX_BODY_BYTES, "export and import the message");
@@ -161,7 +171,8 @@ public class FailedMessageResource {
                     + "not be empty");
         }
         if (text) {
-            edited = read(id, 0).content().encode(RequestText.decode(edited, request, StandardCharsets.UTF_8));
+            edited = TextBody.toStored(RequestText.decode(edited, request, StandardCharsets.UTF_8),
+                    bytes -> read(id, bytes).content(), convert);
         }
         return new Message("The edited message was sent to " + jobs.editAndResend(ParameterCheck.required("id", id),
                 edited, target, ConsoleApi.requester(request)) + ".");
@@ -169,6 +180,11 @@ public class FailedMessageResource {
 
     private MessageDetail read(String id, int bodyBytes) {
         return contents.read(ParameterCheck.required("id", id), bodyBytes, ConsoleApi.requester(request));
+    }
+
+    /** The length lets a client notice a download that broke off; it is -1 if it is unknown. */
+    private static Response download(StreamingOutput content, String fileName, int length) {
+        return attachment(content, fileName).header(HttpHeaders.CONTENT_LENGTH, length < 0 ? null : length).build();
     }
 
     private static Response.ResponseBuilder attachment(StreamingOutput content, String fileName) {

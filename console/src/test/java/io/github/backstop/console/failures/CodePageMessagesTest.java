@@ -9,7 +9,9 @@ import com.ibm.mq.MQMessage;
 import com.ibm.mq.jakarta.jms.MQConnectionFactory;
 import com.ibm.msg.client.jakarta.wmq.WMQConstants;
 import io.github.backstop.console.api.model.BrowsedMessage;
+import io.github.backstop.console.testing.Http;
 import io.github.backstop.console.testing.PrivacyRules;
+import io.github.backstop.fleet.internal.member.TestServer;
 import io.github.backstop.fleet.internal.queues.Action;
 import io.github.backstop.formats.StructureOutput;
 import io.github.backstop.port.policy.Fingerprint;
@@ -77,6 +79,26 @@ class CodePageMessagesTest extends Incident {
         for (int i = 0; i < rows.size(); i++) {
             String id = rows.get(i).id();
             jobs.editAndResend(id, contents.read(id, 0, OPERATOR).content().encode(texts().get(i) + "!"), "", OPERATOR);
+        }
+        await().until(() -> processed.size() == TEXTS.size());
+        assertThat(processed).containsExactlyElementsOf(texts().stream().map(text -> text + "!").toList());
+    }
+
+    @Test
+    @Tag("slow")
+    void aDownloadIsUtf8AndCanBeUploadedAsItIs() throws Exception {
+        System.setProperty(EDIT, "true");
+        List<FailedMessage> rows = failAll("BOQ");
+        fixed = true;
+
+        try (TestServer console = new TestServer(MBEANS, journal, directory)) {
+            for (int i = 0; i < rows.size(); i++) {
+                String download = console.text("/failed-message/body?id=" + rows.get(i).id());
+                assertThat(download).isEqualTo(texts().get(i));
+                assertThat(console.send(Http.post("/api", "/failed-message/edit-and-resend?id=" + rows.get(i).id())
+                        .header("Content-Type", "text/plain").content("\ufeff" + download + "!")).status)
+                        .isEqualTo(200);
+            }
         }
         await().until(() -> processed.size() == TEXTS.size());
         assertThat(processed).containsExactlyElementsOf(texts().stream().map(text -> text + "!").toList());

@@ -73,6 +73,9 @@ record ApiRequest(String path, String form, boolean input, boolean streamed) {
         if (!ids.isEmpty() && !verb.startsJob()) {
             query.add(ids);
         }
+        if (verb == Verb.DOWNLOAD && parsed.matchedOptionValue("--binary", false)) {
+            query.add("binary=true");
+        }
         return new ApiRequest(verb.path() + query, verb.startsJob() ? ids : "", verb == Verb.EDIT_RESEND,
                 verb.writesFile());
     }

@@ -34,8 +34,11 @@ public class MessageServlet extends ViewServlet {
     public record Page(Visit visit, MessageDetail detail, BodyView body, Optional<List<JournalEntry>> attempts,
             boolean editable) { }
 
-    /** @param text empty if only a file can replace the body */
-    public record Editor(Visit visit, FailedMessage message, Optional<EditableText> text) { }
+    /**
+     * @param text     empty if only a file can replace the body
+     * @param textFile whether a file is UTF-8 text by default
+     */
+    public record Editor(Visit visit, FailedMessage message, Optional<EditableText> text, boolean textFile) { }
 
     @Override
     protected View view(Visit visit) {
@@ -69,6 +72,7 @@ public class MessageServlet extends ViewServlet {
             throw new SecurityException("Editing is turned off. Set the system property backstop.messages.edit=true.");
         }
         MessageDetail detail = contents.readOriginal(visit.get("id"), visit.requester());
-        return new Editor(visit, detail.message(), EditableText.of(detail.content()));
+        return new Editor(visit, detail.message(), EditableText.of(detail.content()),
+                detail.content().isReadableText());
     }
 }

@@ -116,6 +116,10 @@ public final class TestServer implements AutoCloseable {
         return http.status + " " + http.body;
     }
 
+    public Http send(Http request) {
+        return api.send(request.as(Http.OPERATOR));
+    }
+
     /** The same, but returns what the command prints on standard error; null if nothing. */
     public String notice(String line) {
         return exchange(line, Http.OPERATOR).answered.get(ProgressHeaders.NOTICE);

@@ -30,10 +30,22 @@ public record MessageContent(String id, List<Header> headers, String format, boo
         return body.limit() == bodyLength;
     }
 
+    /** Returns whether the body is text whose code page is known, which operators download and upload as UTF-8. */
+    public boolean isReadableText() {
+        return text && !charset.isEmpty();
+    }
+
     /** Encodes edited text in this message's code page, and refuses characters that the code page lacks. */
     public byte[] encode(String edited) {
-        if (charset.isEmpty() || !isKept(edited, Charset.forName(charset))) {
-            throw new IllegalArgumentException("The text cannot be written in the message's CCSID " + ccsid + ".");
+        if (charset.isEmpty()) {
+            throw new IllegalArgumentException("No text can be written in the message's CCSID " + ccsid + ".");
+        }
+        if (!isKept(edited, Charset.forName(charset))) {
+            String lacking = edited.codePoints().distinct()
+                    .filter(character -> !isKept(Character.toString(character), Charset.forName(charset)))
+                    .mapToObj(character -> "%s (U+%04X)".formatted(Character.toString(character), character))
+                    .findFirst().orElse("The text");
+            throw new IllegalArgumentException(lacking + " cannot be written in the message's CCSID " + ccsid + ".");
         }
         return edited.getBytes(Charset.forName(charset));
     }
