@@ -1,5 +1,6 @@
 <%-- SPDX-License-Identifier: Apache-2.0 --%>
 @import io.github.backstop.console.pages.LoginServlet
+@import io.github.backstop.console.security.ConsoleSession
 @param LoginServlet.Form form
 @template.layout.document(title = "Log in", content = @`
   <main class="login">
@@ -11,10 +12,11 @@
           server that takes your login knows it. If you come back to this form, the proxy needs session affinity.
           Until it has that, use one server's own address or the <code>backstop</code> command.</p>
       @endif
+      @if(form.exposed())<p id="clear-text" class="notice warn" role="status">${ConsoleSession.CLEAR_TEXT}</p>@endif
       @if(form.singleSignOn())
         <a id="single-sign-on" class="button primary" href="login-start" autofocus>Log in with single sign-on</a>
         @if(form.password())<p class="quiet alternative">or with a password</p>@endif
-      @elseif(!form.password())
+      @elseif(!form.password() && !form.exposed())
         <p>The application server has not logged you in, or your account has no role here.</p>
       @endif
       @if(form.password())

@@ -25,7 +25,7 @@ data:
   BACKSTOP_JOURNAL_DATASOURCE: jdbc/journal
   BACKSTOP_LOGIN_ROLESFILE: /etc/orders/files/roles.txt
   BACKSTOP_PRIVACY_FILE: /etc/orders/files/privacy.txt
-  BACKSTOP_LOGIN_TRUSTEDPROXIES: "" # the network of the Ingress controller
+  BACKSTOP_LOGIN_TRUSTEDPROXIES: "" # the network of the Ingress controller; logins by password need it
   BACKSTOP_LOGIN_OIDC_ISSUER: ""
   BACKSTOP_LOGIN_OIDC_CLIENTID: ""
 ---

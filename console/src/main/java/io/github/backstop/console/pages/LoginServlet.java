@@ -32,8 +32,10 @@ public class LoginServlet extends HttpServlet {
      *
      * @param problem why the last attempt failed; empty at first
      * @param cutOff  whether a login holds only on the server that takes it
+     * @param exposed whether a password would travel in clear text, so that the form must not ask for one
      */
-    public record Form(String token, String problem, boolean password, boolean singleSignOn, boolean cutOff) { }
+    public record Form(String token, String problem, boolean password, boolean singleSignOn, boolean cutOff,
+            boolean exposed) { }
 
     /** A page that goes on to another. */
     public record Forward(String address) { }
@@ -98,7 +100,8 @@ public class LoginServlet extends HttpServlet {
     private static void show(HttpServletRequest request, HttpServletResponse response, String problem)
             throws IOException {
         ConsoleSession session = ConsoleSession.of(request);
-        Templates.send(response, new View("login", new Form(session.token(), problem, session.allowsPasswords(),
-                session.singleSignOn().isPresent(), session.loginsAreCutOff())));
+        boolean exposed = session.exposesPasswords();
+        Templates.send(response, new View("login", new Form(session.token(), problem, session.allowsPasswords()
+                && !exposed, session.singleSignOn().isPresent(), session.loginsAreCutOff(), exposed)));
     }
 }

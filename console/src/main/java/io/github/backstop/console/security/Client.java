@@ -2,6 +2,7 @@
 package io.github.backstop.console.security;
 
 import jakarta.servlet.http.HttpServletRequest;
+import java.net.InetAddress;
 import java.util.Collections;
 import java.util.Enumeration;
 import java.util.List;
@@ -11,15 +12,17 @@ import java.util.stream.Stream;
 /**
  * The far end of a request: the peer of the connection or, if that is a trusted proxy, its client.
  *
- * @param host the console's name and port as the client knows them
+ * @param host  the console's name and port as the client knows them
+ * @param local whether the client, and any proxy before this server, is on this server's host
  */
-record Client(String address, boolean secure, String host) {
+record Client(String address, boolean secure, String host, boolean local) {
 
     private static final String ATTRIBUTE = Client.class.getName();
 
     static Client of(HttpServletRequest request) {
         return request.getAttribute(ATTRIBUTE) instanceof Client known ? known
-                : new Client(request.getRemoteAddr(), request.isSecure(), request.getHeader("Host"));
+                : new Client(request.getRemoteAddr(), request.isSecure(), request.getHeader("Host"),
+                        isLocal(request.getRemoteAddr(), request));
     }
 
     /** Lets {@link #of} return the client that a trusted proxy names. */
@@ -40,11 +43,16 @@ record Client(String address, boolean secure, String host) {
         }
         request.setAttribute(ATTRIBUTE, new Client(address,
                 first(request, "X-Forwarded-Proto").map("https"::equalsIgnoreCase).orElse(peer.secure),
-                first(request, "X-Forwarded-Host").orElse(peer.host)));
+                first(request, "X-Forwarded-Host").orElse(peer.host), peer.local && isLocal(address, request)));
     }
 
     String origin() {
         return (secure ? "https://" : "http://") + host;
+    }
+
+    private static boolean isLocal(String address, HttpServletRequest request) {
+        return address.equals(request.getLocalAddr())
+                || TrustedProxies.literal(address).filter(InetAddress::isLoopbackAddress).isPresent();
     }
 
     private static Optional<String> first(HttpServletRequest request, String header) {

@@ -18,6 +18,10 @@ public final class ConsoleSession {
 
     /** Carries the token. */
     public static final String HEADER = "X-Backstop-Token";
+    /** Why {@link #exposesPasswords} refuses a login, with the cures. */
+    public static final String CLEAR_TEXT = "A password from another host needs TLS. Use HTTPS, or a tunnel to "
+            + "localhost. Behind a proxy that ends TLS, list it in " + LoginSettings.PREFIX + "trustedProxies and let "
+            + "it send X-Forwarded-Proto. To allow clear text, set " + LoginSettings.PREFIX + "allowClearText=true.";
     private static final String ATTRIBUTE = ConsoleSession.class.getName();
     /** Anybody can send a name, of any length. */
     private static final int LONGEST_LOGGED_NAME = 200;
@@ -112,6 +116,16 @@ public final class ConsoleSession {
         return accounts.allows(Method.PASSWORD);
     }
 
+    /** Returns whether a password of this client would cross the network in clear text, which is refused. */
+    public boolean exposesPasswords() {
+        Client client = Client.of(request);
+        return allowsPasswords() && !client.secure() && !client.local() && !accounts.settings().clearText();
+    }
+
+    boolean hasBasicAuthentication() {
+        return authorization("Basic ").isPresent();
+    }
+
     /** Returns whether servers that share their logins cannot learn of a new one at the moment. */
     public boolean loginsAreCutOff() {
         return sessions.areCutOff();
@@ -184,6 +198,9 @@ public final class ConsoleSession {
     }
 
     private Optional<Account> byPassword(String user, String password) {
+        if (exposesPasswords()) {
+            return failed(user, CLEAR_TEXT);
+        }
         try {
             return Optional.of(accounts.byPassword(request, user, password));
         } catch (LoginRefusedException refused) {

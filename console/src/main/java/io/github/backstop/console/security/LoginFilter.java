@@ -85,7 +85,10 @@ public class LoginFilter extends HttpFilter {
                     + "token at the moment; see BSTP2701W in the server log").send(request, response);
             return;
         }
-        if (caller.isEmpty()) {
+        if (caller.isEmpty() && session.hasBasicAuthentication() && session.exposesPasswords()) {
+            ApiAnswer.message(HttpServletResponse.SC_FORBIDDEN, ConsoleSession.CLEAR_TEXT).send(request, response);
+            return;
+        } else if (caller.isEmpty()) {
             turnAway(request, response, path);
             return;
         }

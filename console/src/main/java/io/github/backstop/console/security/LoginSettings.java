@@ -20,17 +20,18 @@ import java.util.stream.Stream;
  *
  * @param recheck       how long a login or token counts before it is checked again
  * @param passwordLogin how long a login by password lasts at most
+ * @param clearText     whether a password may come from another host without TLS
  */
 record LoginSettings(Set<Method> methods, Duration recheck, Duration passwordLogin, Optional<Path> rolesFile,
-        TrustedProxies proxies, Optional<ProviderSettings> provider) {
+        TrustedProxies proxies, boolean clearText, Optional<ProviderSettings> provider) {
 
     /** Who vouches for a user. */
     enum Method { PASSWORD, OIDC, CONTAINER }
 
     static final String PREFIX = "backstop.login.";
     static final List<String> NAMES = List.of("methods", "recheckSeconds", "passwordLoginSeconds", "rolesFile",
-            "trustedProxies", "oidc.issuer", "oidc.clientId", "oidc.clientSecretFile", "oidc.scopes", "oidc.audience",
-            "oidc.userClaim", "oidc.groupsClaim");
+            "trustedProxies", "allowClearText", "oidc.issuer", "oidc.clientId", "oidc.clientSecretFile", "oidc.scopes",
+            "oidc.audience", "oidc.userClaim", "oidc.groupsClaim");
     private static final int MAX_SECRET_BYTES = 4096;
 
     /** Throws IllegalArgumentException for an unknown property, an invalid value, or one that would have no effect. */
@@ -55,6 +56,7 @@ record LoginSettings(Set<Method> methods, Duration recheck, Duration passwordLog
                 value(system, "passwordLoginSeconds", LoginSettings::seconds).orElse(StoredLogin.LONGEST),
                 value(system, "rolesFile", LoginSettings::rolesFile),
                 value(system, "trustedProxies", TrustedProxies::parse).orElse(TrustedProxies.NONE),
+                value(system, "allowClearText", LoginSettings::flag).orElse(false),
                 methods.contains(Method.OIDC) ? Optional.of(provider(system)) : Optional.empty());
     }
 
@@ -91,6 +93,13 @@ record LoginSettings(Set<Method> methods, Duration recheck, Duration passwordLog
                 .filter(method -> method.name().equals(name.toUpperCase(Locale.ROOT))).findFirst()
                 .orElseThrow(() -> new IllegalArgumentException("expected some of password, oidc and container")))
                 .collect(Collectors.toUnmodifiableSet());
+    }
+
+    private static boolean flag(String text) {
+        if (!text.matches("(?i)true|false")) {
+            throw new IllegalArgumentException("expected true or false");
+        }
+        return Boolean.parseBoolean(text);
     }
 
     private static Duration seconds(String text) {

@@ -50,6 +50,8 @@ public final class Http {
     private Function<String, Set<String>> realm = user -> Set.of("backstop-" + user);
     private String loggedIn;
     private boolean getsSession = true;
+    private String serverAddress = "192.0.2.7";
+    private boolean secure;
 
     public Http(String method, String servletPath, String pathInfo) {
         this.method = method;
@@ -77,6 +79,13 @@ public final class Http {
 
     public Http content(String text) {
         content = text;
+        return this;
+    }
+
+    /** By default, the client is on the server's host. */
+    public Http fromAnotherHost(boolean overTls) {
+        serverAddress = "192.0.2.1";
+        secure = overTls;
         return this;
     }
 
@@ -129,7 +138,7 @@ public final class Http {
                             Stream.ofNullable(headers.get((String) arguments[0])).flatMap(String::lines).toList());
                     case "getCookies" -> cookies.isEmpty() ? null : cookies.entrySet().stream()
                             .map(cookie -> new Cookie(cookie.getKey(), cookie.getValue())).toArray(Cookie[]::new);
-                    case "isSecure" -> false;
+                    case "isSecure" -> secure;
                     case "setCharacterEncoding" -> null;
                     case "getParameter" -> parameters.getOrDefault((String) arguments[0], new String[1])[0];
                     case "getParameterMap" -> parameters;
@@ -141,6 +150,7 @@ public final class Http {
                     case "getRemoteUser" -> loggedIn;
                     case "getUserPrincipal" -> loggedIn == null ? null : (Principal) () -> loggedIn;
                     case "getRemoteAddr" -> "192.0.2.7";
+                    case "getLocalAddr" -> serverAddress;
                     case "setAttribute" -> attributes.put((String) arguments[0], arguments[1]);
                     case "getAttribute" -> attribute((String) arguments[0]);
                     case "logout" -> loggedIn = null;

@@ -54,6 +54,19 @@ class TokenFileTest {
                 Stream.of(options)).toArray(String[]::new));
     }
 
+    /** No request is made: the file of the secret is missing, and is read only once the address has passed. */
+    @ParameterizedTest
+    @ValueSource(strings = {"--token-file=missing", "--user=alice --password-file=missing"})
+    void aSecretGoesToAnotherHostOnlyWithTlsOrOnRequest(String login) throws Exception {
+        assertThat(move(Map.of(), (login + " --url=http://192.0.2.1/backstop").split(" "))).isEqualTo(ExitCode.USAGE);
+        assertThat(output.toString()).contains("clear text", "BACKSTOP_LOGIN_ALLOWCLEARTEXT=true");
+
+        output.reset();
+        move(Map.of(), (login + " --url=https://192.0.2.1/backstop").split(" "));
+        move(Map.of("BACKSTOP_LOGIN_ALLOWCLEARTEXT", "true"), (login + " --url=http://192.0.2.1/backstop").split(" "));
+        assertThat(output.toString()).contains("missing").doesNotContain("clear text");
+    }
+
     @Test
     void aChangeTakesOneRequest() throws Exception {
         assertThat(move(Map.of("BACKSTOP_USER", "alice"), "--token-file", file.toString())).isEqualTo(ExitCode.DONE);
