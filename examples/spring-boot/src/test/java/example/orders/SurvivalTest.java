@@ -70,14 +70,14 @@ class SurvivalTest {
                 .until(() -> shop.depth("CONFIRMATIONS") > before + 20);
     }
 
-    /** With no setting of Backstop's, one consumer and BOTHRESH(3). */
+    /** With no profile, one consumer and BOTHRESH(3). */
     @ParameterizedTest
     @CsvSource({"database, 20, 30000", "database, 100, 30000", "database, 20, 250", "service, 20, 30000",
         "service, 100, 30000"})
-    void theDependencyAloneOutlastsAnOutage(String what, int seconds, int poolWaitMillis) throws Exception {
+    void outageDetectionAloneOutlastsAnOutage(String what, int seconds, int poolWaitMillis) throws Exception {
         try (Shop shop = new Shop(directory)) {
             shop.queueManager.mqsc("ALTER QLOCAL(ORDERS) BOTHRESH(3)");
-            shop.start("--backstop.profile=none", "--backstop.conservative=false",
+            shop.start("--backstop.profile=none", "--backstop.outage-detection=true",
                     "--backstop.poison-exceptions=", "--orders.concurrency=1",
                     "--spring.datasource.hikari.connection-timeout=" + poolWaitMillis);
             if (what.equals("database")) {

@@ -83,7 +83,8 @@ class AcknowledgementTest {
 
     private static void run(Site site, boolean ports, String steps) {
         site.start(new CachingConnectionFactory(Site.factory(site.queueManager.port())),
-                Map.of("backstop.enabled", String.valueOf(ports)), ContainerCallsTest.Acknowledging.class);
+                Map.of("backstop.enabled", String.valueOf(ports), "backstop.conservative", "false"),
+                ContainerCallsTest.Acknowledging.class);
         CompletableFuture<Throwable> failure = new CompletableFuture<>();
         site.container("orders").setErrorHandler(failure::complete);
         site.container("orders").setMessageListener((SessionAwareMessageListener<Message>) (message, session) -> {

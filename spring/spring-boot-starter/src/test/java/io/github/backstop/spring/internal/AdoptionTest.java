@@ -72,15 +72,9 @@ class AdoptionTest {
     }
 
     @Test
-    void oneWarningNamesTheListenersThatDifferUntilTheApplicationChooses() {
-        site.start(Map.of(), WithExecutor.class);
-        site.application.close();
-        site.start(Map.of(CONSERVATIVE, "false"), WithExecutor.class);
-        site.application.close();
-        site.start(Map.of("backstop.profile", "production"), Simple.class);
+    void withoutConservativeAPortNamesTheValuesThatItDoesNotUse() {
+        site.start(Site.NOT_CONSERVATIVE, WithExecutor.class);
 
-        assertThat(site.logged("BSTP4314W")).singleElement().asString()
-                .contains("orders (it has its own task executor)", "orders (outage").doesNotContain("back-off");
         assertThat(site.logged("BSTP4313I").get(0)).contains("task executor", "back-off", "receive timeout");
         assertThat(site.logged("BSTP4312W")).isEmpty();
     }
@@ -90,7 +84,7 @@ class AdoptionTest {
         "ports.orders.retry-for, 1m, true", "outage-detection, true, true"})
     void conservativeDetectsOutagesOnRequest(String property, String value, String expected) {
         site.queueManager.mqsc("ALTER QLOCAL(ORDERS) BOTHRESH(0)");
-        site.start(Map.of(CONSERVATIVE, "true", "backstop." + property, value), Simple.class);
+        site.start(Map.of("backstop." + property, value), Simple.class);
         Ports.awaitState("orders", "STARTED");
         assertThat(Ports.port("orders").getSettings()).containsEntry("outageDetection", expected);
     }
@@ -102,7 +96,7 @@ class AdoptionTest {
                 .contains("back-off", "cached session", "subscription of its own", "ports.orders.enabled=true");
         site.application.close();
 
-        site.start(Map.of(CONSERVATIVE, "true", "backstop.ports.orders.enabled", "true"), WithExecutor.class);
+        site.start(Map.of("backstop.ports.orders.enabled", "true"), WithExecutor.class);
         Ports.awaitState("orders", "STARTED");
     }
 
@@ -110,7 +104,7 @@ class AdoptionTest {
     @CsvSource({"maximum-retries, 2", "outage-detection, true", "profile, production"})
     void withAnErrorHandlerLogAndHealthLackTheExceptionsText(String property, String value) {
         site.queueManager.mqsc("ALTER QLOCAL(ORDERS) BOTHRESH(0)");
-        site.start(Map.of(CONSERVATIVE, "true", "backstop." + property, value), Handling.class);
+        site.start(Map.of("backstop." + property, value), Handling.class);
         site.application.getBean(Simple.class).work = text -> {
             throw new IllegalStateException(text, new ConnectException(text));
         };
@@ -141,7 +135,7 @@ class AdoptionTest {
     @Test
     void aConcurrencyThatTheQueueRefusesIsLoggedAndThePortGoesOn() throws JMSException {
         site.queueManager.mqsc("ALTER QLOCAL(ORDERS) NOSHARE");
-        site.start(Map.of(CONSERVATIVE, "true"), Simple.class);
+        site.start(Map.of(), Simple.class);
         await().until(site.container("orders")::isRegisteredWithDestination);
         site.container("orders").setMaxConcurrentConsumers(3);
         await().until(() -> !site.logged("BSTP4312W").isEmpty());
@@ -208,11 +202,11 @@ class AdoptionTest {
         try {
             site.send("ORDERS", "1");
             assertThatThrownBy(() -> site.start(mock(), Map.of(), Simple.class)).hasStackTraceContaining("saved stop");
-            assertThatThrownBy(() -> site.start(Map.of(CONSERVATIVE, "true"), WithExecutor.class))
+            assertThatThrownBy(() -> site.start(Map.of(), WithExecutor.class))
                     .hasStackTraceContaining("saved stop");
             assertThat(site.queue("ORDERS").isSettledAt(1)).isTrue();
 
-            site.start(Map.of(CONSERVATIVE, "true", "id", "other"), WithExecutor.class);
+            site.start(Map.of("id", "other"), WithExecutor.class);
             await().until(() -> site.queue("ORDERS.OUT").isSettledAt(1));
         } finally {
             ManagementFactory.getPlatformMBeanServer().unregisterMBean(fleet);

@@ -86,6 +86,7 @@ class ContainerCallsTest {
     ContainerCallsTest(boolean ports) {
         this.ports = ports;
         properties.put("backstop.enabled", String.valueOf(ports));
+        properties.put("backstop.ports.orders.enabled", "true"); // also where it is not transacted
     }
 
     @AfterEach
@@ -127,7 +128,7 @@ class ContainerCallsTest {
     @CsvSource({"none, 1", "production, 0"})
     void changesOfConcurrencyInABacklogRollNothingBack(String profile, int bothresh) {
         site.queueManager.mqsc("ALTER QLOCAL(ORDERS) BOTHRESH(" + bothresh + ")");
-        properties.putAll(Map.of("backstop.conservative", "true", "backstop.profile", profile));
+        properties.put("backstop.profile", profile);
         start();
         List<Integer> counts = new CopyOnWriteArrayList<>();
         site.container("orders").setMessageListener((SessionAwareMessageListener<TextMessage>) (message, session) -> {
@@ -179,7 +180,6 @@ class ContainerCallsTest {
     /** Spring's container leaves such a send uncommitted, so it shares the outcome of the next delivery. */
     @Test
     void whatAnErrorHandlerSendsLeavesAtOnceOnlyOnAPort() throws JMSException {
-        properties.put("backstop.conservative", "true");
         site.start(properties, Simple.class);
         JmsTemplate template = new JmsTemplate(site.container("orders").getConnectionFactory());
         site.container("orders").setErrorHandler(failure -> template.convertAndSend("ORDERS.OUT", "failed"));
@@ -191,7 +191,6 @@ class ContainerCallsTest {
 
     @Test
     void anUndeclaredCheckedExceptionEndsTheListenersTransactionAndReachesTheErrorHandler() throws JMSException {
-        properties.put("backstop.conservative", "true");
         site.start(properties, Managed.class);
         CompletableFuture<Throwable> handled = new CompletableFuture<>();
         List<Integer> endings = new CopyOnWriteArrayList<>();
@@ -290,8 +289,7 @@ class ContainerCallsTest {
     }
 
     @Test
-    void withConservativeTheEndInterruptsAListenerThatBlocks() {
-        properties.put("backstop.conservative", "true");
+    void theEndInterruptsAListenerThatBlocks() {
         AtomicBoolean interrupted = new AtomicBoolean();
         start().work = text -> {
             try {

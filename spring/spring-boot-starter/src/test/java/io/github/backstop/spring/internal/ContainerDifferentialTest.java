@@ -75,14 +75,16 @@ class ContainerDifferentialTest {
     }
 
     @Test
-    void withTheDefaultsEachDifferenceIsARowOfTheManual() throws Exception {
-        // SequenceDifferentialTest has the listeners for the other rows.
+    void withoutConservativeEachDifferenceIsARowOfTheManual() throws Exception {
+        // SequenceDifferentialTest and StarterAloneTest have the listeners for these rows.
+        List<String> others = List.of(StatedDifference.CACHED_SESSION, StatedDifference.SYNCHRONIZING_MANAGER,
+                StatedDifference.STOPPED_SUBSCRIBER);
         Map<String, List<String>> manual = StatedDifference.all().stream()
-                .filter(row -> !row.withConservative() && !row.when().equals(StatedDifference.CACHED_SESSION))
+                .filter(row -> !row.withConservative() && !others.contains(row.when()))
                 .collect(Collectors.toMap(StatedDifference::when, StatedDifference::mayDiffer));
         Set<String> needed = new HashSet<>();
         SoftAssertions all = new SoftAssertions();
-        run(Map.of(), scenario -> true).forEach((scenario, outcome) -> {
+        run(Site.NOT_CONSERVATIVE, scenario -> true).forEach((scenario, outcome) -> {
             Set<String> differences = outcome.differences(onSpring.get(scenario));
             all.assertThat(differences).as("%s: %s, on Spring %s", scenario.queue(), outcome, onSpring.get(scenario))
                     .isSubsetOf(manual.getOrDefault(row(scenario), List.of()));

@@ -32,7 +32,7 @@ import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.jms.config.DefaultJmsListenerContainerFactory;
 import org.springframework.web.client.RestTemplate;
 
-/** What the dependency alone changes. */
+/** What a port does with failures. */
 class FailuresTest {
     private final Site site = Site.with("ORDERS");
 
@@ -89,7 +89,8 @@ class FailuresTest {
         });
         service.start();
         try {
-            site.start(Map.of("backstop.outage-pause", "1", "backstop.outage-pause-limit", "1"), Simple.class);
+            site.start(Map.of("backstop.outage-detection", "true", "backstop.outage-pause", "1",
+                    "backstop.outage-pause-limit", "1"), Simple.class);
             RestTemplate client = new RestTemplate();
             application().work = text -> client.delete("http://127.0.0.1:" + service.getAddress().getPort());
             site.send("ORDERS", IntStream.range(0, 104).mapToObj(n -> n % 26 == 5 ? "poison" : "" + n)
@@ -177,7 +178,7 @@ class FailuresTest {
 
     @Test
     void anUntransactedListenersFailureIsKept() throws JMSException {
-        site.start(Map.of(), Untransacted.class);
+        site.start(Site.NOT_CONSERVATIVE, Untransacted.class);
         site.send("ORDERS", "poison", "1");
 
         assertThat(site.onceEmpty("ORDERS", "ORDERS.BOQ")).containsExactly("poison");
@@ -188,7 +189,7 @@ class FailuresTest {
     @Test
     void anUntransactedListenersFailureHoldsNobodyUp() {
         site.queueManager.mqsc("ALTER QLOCAL(ORDERS) BOTHRESH(0)"); // it stays, so the next one must pass it
-        site.start(Map.of(), Untransacted.class);
+        site.start(Site.NOT_CONSERVATIVE, Untransacted.class);
         site.send("ORDERS", "poison", "1");
 
         await().until(() -> site.queue("ORDERS.OUT").isSettledAt(1) && site.depth("ORDERS") == 1);
@@ -199,7 +200,7 @@ class FailuresTest {
     @Tag("slow")
     void aMessageThatNoQueueAcceptsStopsThePortUntilOneDoes() throws JMSException {
         site.queueManager.mqsc("ALTER QMGR DEADQ(' ')\nALTER QLOCAL(ORDERS.BOQ) PUT(DISABLED)");
-        site.start(Map.of("backstop.recovery-interval", "1"), Untransacted.class);
+        site.start(Map.of("backstop.recovery-interval", "1", "backstop.conservative", "false"), Untransacted.class);
         site.send("ORDERS", "poison");
         await().until(() -> !site.logged("BSTP0015E").isEmpty());
         await().until(() -> !site.logged("BSTP0154W").isEmpty());

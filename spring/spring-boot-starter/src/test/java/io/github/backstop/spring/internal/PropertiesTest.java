@@ -128,12 +128,11 @@ class PropertiesTest {
 
             assertThat(Ports.awaitState("orders", "STARTED").getSettings()).containsAllEntriesOf(Map.of(
                     "maximumRetries", "-1", "recoveryInterval", "5", "recoveryRetries", "2147483647",
-                    "outageDetection", String.valueOf(production || !conservative.equals("true")),
+                    "outageDetection", String.valueOf(production || conservative.equals("false")),
                     "retryFor", production ? "900" : "0", "stateRetention", production ? "OPERATOR" : "NONE"));
             assertThat(Ports.awaitState("shop-news", "STARTED").getSettings()).containsAllEntriesOf(Map.of(
                     "maximumRetries", production ? "100" : "-1", "recoveryRetries", "2147483647",
                     "outageDetection", "false", "retryFor", "0"));
-            assertThat(site.logged("BSTP4314W")).hasSize(!production && conservative.isEmpty() ? 1 : 0);
         }
     }
 
@@ -193,6 +192,7 @@ class PropertiesTest {
         JSONArray listed = new JSONObject(Files.readString(
                 Path.of("target/classes/META-INF/spring-configuration-metadata.json"))).getJSONArray("properties");
         assertThat(listed).map(JSONObject.class::cast).map(one -> one.get("name") + "=" + one.optString("defaultValue"))
-                .contains("backstop.maximum-retries=-1", "backstop.outage-detection=true", "backstop.retry-for=0");
+                .contains("backstop.maximum-retries=-1", "backstop.outage-detection=false", "backstop.retry-for=0",
+                        "backstop.conservative=true");
     }
 }

@@ -58,7 +58,7 @@ class RestrictedSiteTest {
                         SET AUTHREC PROFILE(ORDERS.OUT) OBJTYPE(QUEUE) PRINCIPAL('app') AUTHADD(PUT,INQ)
                         """));
         site.start(factory(), Map.of("backstop.profile", profile, "concurrency", concurrency,
-                "backstop.outage-pause", "1"), Simple.class);
+                "backstop.outage-pause", "1", "backstop.conservative", "false"), Simple.class);
         Simple listener = site.application.getBean(Simple.class);
         listener.work = text -> {
             if (listener.seen.size() == 1) {

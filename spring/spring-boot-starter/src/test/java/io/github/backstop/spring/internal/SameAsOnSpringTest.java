@@ -36,7 +36,7 @@ class SameAsOnSpringTest {
     static void start(boolean ports) {
         assertThat(SpringBootVersion.getVersion()).startsWith(System.getProperty("boot.version", "3.5"));
         site = Site.with(Shop.QUEUES);
-        site.start(Map.of("backstop.enabled", String.valueOf(ports)), Shop.class);
+        site.start(Map.of("backstop.enabled", String.valueOf(ports), "backstop.conservative", "false"), Shop.class);
     }
 
     @AfterParameterizedClassInvocation(injectArguments = false)

@@ -11,7 +11,6 @@ import jakarta.jms.JMSException;
 import jakarta.jms.Session;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import org.assertj.core.api.SoftAssertions;
 import org.h2.jdbcx.JdbcDataSource;
 import org.junit.jupiter.api.Test;
@@ -94,7 +93,7 @@ class SendAfterCommitTest {
     @Test
     void theCallbacksMessageArrivesAndDoesNotOvertakeTheListeners() throws Exception {
         try (Site site = Site.with()) {
-            site.start(Map.of(), Object.class);
+            site.start(Site.NOT_CONSERVATIVE, Object.class);
             List<Sender> senders = new ArrayList<>();
             for (Callback callback : Callback.values()) {
                 for (boolean transacted : List.of(false, true)) {

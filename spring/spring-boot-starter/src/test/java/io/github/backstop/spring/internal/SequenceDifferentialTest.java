@@ -37,14 +37,15 @@ import org.springframework.jms.connection.SingleConnectionFactory;
 class SequenceDifferentialTest {
 
     private enum Setup {
-        SPRING, CONSERVATIVE, DEFAULTS, PROFILE;
+        SPRING, DEFAULTS, NOT_CONSERVATIVE, PROFILE;
 
         Map<String, String> properties() {
             return switch (this) {
                 case SPRING -> Map.of("backstop.enabled", "false");
-                case CONSERVATIVE -> Map.of("backstop.conservative", "true");
                 case DEFAULTS -> Map.of();
-                case PROFILE -> Map.of("backstop.profile", "production", "backstop.redelivery-delay", "10ms");
+                case NOT_CONSERVATIVE -> Site.NOT_CONSERVATIVE;
+                case PROFILE -> Map.of("backstop.profile", "production", "backstop.redelivery-delay", "10ms",
+                        "backstop.conservative", "false");
             };
         }
     }
@@ -83,7 +84,8 @@ class SequenceDifferentialTest {
     @Timeout(value = 15, unit = TimeUnit.MINUTES)
     void eachDifferenceInRowsRepliesOrCallsIsARowOfTheManual() throws Exception {
         compare(Sequences.all(Long.getLong("sequences.seed", 1), Integer.getInteger("sequences.drawn", 40)),
-                List.of(Container.values()), List.of(Setup.CONSERVATIVE, Setup.DEFAULTS, Setup.PROFILE), List.of(1, 4));
+                List.of(Container.values()), List.of(Setup.DEFAULTS, Setup.NOT_CONSERVATIVE, Setup.PROFILE),
+                List.of(1, 4));
     }
 
     private static void compare(List<String> sequences, List<Container> containers, List<Setup> setups,
@@ -95,7 +97,7 @@ class SequenceDifferentialTest {
                 new Outcome(2, List.of("0 call 2 step 1 ROW"), List.of("0 call 2 returned, priority 4"), Set.of()));
         List<String> faults = new ArrayList<>();
         for (Setup setup : setups) {
-            boolean all = setup != Setup.CONSERVATIVE;
+            boolean all = setup != Setup.DEFAULTS;
             List<StatedDifference> manual = StatedDifference.all().stream()
                     .filter(row -> all || row.withConservative()).toList();
             List<Container> onPorts = containers.stream().filter(one -> all || one.suitsConservative()).toList();

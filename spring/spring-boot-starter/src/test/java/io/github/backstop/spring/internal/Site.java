@@ -36,6 +36,9 @@ import org.springframework.messaging.handler.annotation.support.DefaultMessageHa
 
 /** A queue manager, and one application at a time. The application has the starter and no other auto-configuration. */
 final class Site implements AutoCloseable {
+    /** Gives every listener a port that can have one, with outage detection. */
+    static final Map<String, String> NOT_CONSERVATIVE = Map.of("backstop.conservative", "false");
+
     final AdapterLog log = new AdapterLog("io.github.backstop");
     final EmbeddedQueueManager queueManager;
     AnnotationConfigApplicationContext application;

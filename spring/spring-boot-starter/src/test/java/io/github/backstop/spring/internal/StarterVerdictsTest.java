@@ -58,7 +58,7 @@ class StarterVerdictsTest {
     /** The port stays stopped, so that it knows no more of its queue than the adapter's validation does. */
     private static Map<String, String> settings(Site site, GeneratedPort port) {
         Map<String, String> properties = new HashMap<>(Map.of("source", port.source().name(),
-                "backstop.conservative", "true", "backstop.initial-state", "STOPPED"));
+                "backstop.initial-state", "STOPPED"));
         port.settings().forEach((name, value) -> properties.put("backstop.ports.in." + name, value));
         try {
             site.start(properties, Application.class);

@@ -11,6 +11,9 @@ record StatedDifference(String when, boolean withConservative, List<String> mayD
     static final String AUTO_FAILS = "A listener with `AUTO_ACKNOWLEDGE` or `DUPS_OK_ACKNOWLEDGE` fails";
     static final String UNTRANSACTED_SEND = "A listener that is not transacted sends on its `Session`";
     static final String CACHED_SESSION = "The container caches its sessions beside a transaction manager";
+    static final String SYNCHRONIZING_MANAGER =
+            "The container has a `JmsTransactionManager` with `transactionSynchronization` turned on";
+    static final String STOPPED_SUBSCRIBER = "The application stops a non-durable subscriber";
     static final String HANDLER_WORKS = "An `ErrorHandler` sends or writes";
     static final String ANONYMOUS_REFUSED = "MQ refuses a send of a producer that has no destination";
     static final String LATE_USE = "A callback uses the `Session` after the container's database transaction";

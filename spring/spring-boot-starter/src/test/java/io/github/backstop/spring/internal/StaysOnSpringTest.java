@@ -118,7 +118,7 @@ class StaysOnSpringTest {
         try (Site site = Site.with("ORDERS")) {
             site.queueManager.mqsc("ALTER QLOCAL(ORDERS) DEFSOPT(EXCL)");
             site.send("ORDERS", "1");
-            site.start(Map.of(), FailuresTest.Untransacted.class);
+            site.start(Site.NOT_CONSERVATIVE, FailuresTest.Untransacted.class);
 
             await().until(() -> site.queue("ORDERS.OUT").isSettledAt(1));
             assertThat(site.logged("BSTP4310W")).singleElement().asString().contains("keep the queue to itself");
@@ -204,7 +204,7 @@ class StaysOnSpringTest {
             pool.setConnectionFactory(login);
             CachingConnectionFactory caching = new CachingConnectionFactory(pool);
             caching.setClientId("shop");
-            site.start(caching, Map.of(), Simple.class);
+            site.start(caching, Site.NOT_CONSERVATIVE, Simple.class);
             new JmsTemplate(login).convertAndSend("ORDERS", "1");
 
             await().until(() -> site.queue("ORDERS.OUT").isSettledAt(1));
