@@ -48,7 +48,7 @@ final class BackoutMove {
         try {
             QueueMove move = new QueueMove(new QueueMove.Request("bean " + guard.bean(), message, delivery.failures(),
                     new Places(queueOf(message), settings.backoutQueue(), settings.deadLetterQueue()),
-                    settings.discards(), guard.details(delivery).values()), connection(), source(message));
+                    settings.discards(), false, guard.details(delivery).values()), connection(), source(message));
             if (move.descend() instanceof Step.Commit where) {
                 return where;
             }

@@ -31,15 +31,10 @@ public record MarkingConsumer(Supplier<Optional<List<String>>> selectors, boolea
         return NAME;
     }
 
-    @Override
-    public boolean usesLocalTransactions() {
-        return true;
-    }
-
     /**
      * This consumer opens an exclusive queue for each get, so two servers would take turns. Unless messages are to wait
      * or to be discarded, a session that holds the queue does the work instead. A port that waits as a whole chooses
-     * no message either, and IBM's consumer serves it on one connection fewer, if a transaction keeps every message.
+     * no message either, and IBM's consumer serves it on one connection fewer, if the bean has a global transaction.
      */
     @Override
     public ConsumerType forQueue(DeliveryLoop loop, QueueAccess access, boolean xa) {

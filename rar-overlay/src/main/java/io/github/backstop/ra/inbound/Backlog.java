@@ -77,16 +77,15 @@ public final class Backlog implements Fetch {
         if (!loop.direct().open(receiving)) {
             return true;
         }
-        PooledSession transacted = receiving.transacted();
         DeliveryAttempt attempt;
         do {
-            attempt = loop.attempt(transacted, this);
+            attempt = loop.attempt(receiving, this);
             if (!attempt.isSessionReusable()) {
                 return false;
             }
         } while (attempt.gotMessage() && !attempt.needsFinder() && continues(turn)
                 && (receiving == session || loop.units().isLocal()));
-        session.lastDeliverySucceeded = transacted.lastDeliverySucceeded;
+        session.lastDeliverySucceeded = receiving.lastDeliverySucceeded;
         return true;
     }
 

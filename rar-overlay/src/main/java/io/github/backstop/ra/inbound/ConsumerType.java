@@ -13,8 +13,13 @@ public interface ConsumerType {
     /** Returns the name that operators see. */
     String name();
 
-    /** Returns whether a bean without a global transaction gets a locally transacted session. */
-    boolean usesLocalTransactions();
+    /**
+     * Returns whether a bean without a global transaction gets a locally transacted session. In any other, IBM's client
+     * gets a non-persistent message outside syncpoint, so a failure would lose it.
+     */
+    default boolean usesLocalTransactions() {
+        return true;
+    }
 
     /** Returns whether even a non-persistent message stays on its queue when no other queue takes it. */
     default boolean keepsUnmovableMessages() {

@@ -21,14 +21,12 @@ public final class DirectReceiver {
     private static final int MOST_OVERLOOKED = 3;
 
     private final DeliveryLoop loop;
-    private final PortConnection connection;
     private final AtomicBoolean failed = new AtomicBoolean();
     private final AtomicInteger overlooked = new AtomicInteger();
     private volatile boolean proven;
 
-    DirectReceiver(DeliveryLoop loop, PortConnection connection) {
+    DirectReceiver(DeliveryLoop loop) {
         this.loop = loop;
-        this.connection = connection;
     }
 
     /** Returns whether sessions receive directly in place of the finder. */
@@ -44,19 +42,13 @@ public final class DirectReceiver {
 
     /** Opens the session's consumer if necessary. Returns false if the session cannot receive directly. */
     public boolean open(PooledSession session) throws JMSException {
-        if (isPossible() && session.transacted().directConsumer == null) {
+        if (isPossible() && session.directConsumer == null) {
             try {
-                ContextLoader.callAsAdapter(() -> {
-                    connection.addTransactedSession(session);
-                    PooledSession transacted = session.transacted();
-                    transacted.directConsumer = loop.source().destination().consumer(transacted.jms(),
-                            JmsLookup.both(NEVER_BACKED_OUT, loop.source().selector()));
-                    return null;
-                });
+                session.directConsumer = ContextLoader.callAsAdapter(() -> loop.source().destination()
+                        .consumer(session.jms(), JmsLookup.both(NEVER_BACKED_OUT, loop.source().selector())));
             } catch (JMSException e) {
                 MqFailure failure = MqFailure.of(e);
-                // A channel at MAXINST refuses a new session as if the connection were lost.
-                if (failure.kind() == MqFailure.Kind.CONNECTION_LOST && session.transacted().isTransacted()) {
+                if (failure.kind() == MqFailure.Kind.CONNECTION_LOST) {
                     throw e;
                 }
                 switchOff(failure.text());

@@ -33,7 +33,6 @@ public final class PooledSession {
     private long lastGetNanos;
     boolean lastDeliverySucceeded;
     MessageConsumer directConsumer; // null until the first direct receive
-    PooledSession companion; // null unless this session acknowledges by itself and has met a backlog
     PooledSession localTwin; // null unless this XA session has met a backlog with localTransaction=true
     LocalBranch localBranch; // null unless this is such a twin, or the port has no XA sessions
 
@@ -70,10 +69,6 @@ public final class PooledSession {
         return local;
     }
 
-    boolean isTransacted() {
-        return isXa() || local;
-    }
-
     /** The session has got a message. */
     void usedBuffers() {
         hasBuffers = true;
@@ -84,18 +79,12 @@ public final class PooledSession {
         return hasBuffers;
     }
 
-    /** A companion works only right after its session has, so the session's own time is enough. */
     boolean isUnusedFor(Duration period) {
         return time.nanos() - lastGetNanos > period.toNanos();
     }
 
-    /** Returns the session that receives directly on behalf of this one. */
-    PooledSession transacted() {
-        return companion == null ? this : companion;
-    }
-
     boolean hasDirectConsumer() {
-        return transacted().directConsumer != null || (localTwin != null && localTwin.directConsumer != null);
+        return directConsumer != null || (localTwin != null && localTwin.directConsumer != null);
     }
 
     /** Runs a get that finds nothing. An XA session may get only in a branch, so it is given an empty one. */

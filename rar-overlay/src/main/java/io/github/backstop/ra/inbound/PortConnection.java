@@ -16,7 +16,6 @@ import jakarta.jms.Session;
 import jakarta.jms.XAConnection;
 import jakarta.jms.XASession;
 import java.time.Duration;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -24,7 +23,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 
 /** The JMS connection of a delivery loop. Neither it nor a session is closed under a running or prepared branch. */
 final class PortConnection {
@@ -99,14 +97,6 @@ final class PortConnection {
         return MqConnections.session(connection, () -> connection.createSession(transacted, acknowledgement));
     }
 
-    /** A receive in an acknowledging session would remove the message before the bean has seen it. */
-    void addTransactedSession(PooledSession session) throws JMSException {
-        if (!session.transacted().isTransacted()) {
-            session.companion = new PooledSession(createSession(true, Session.SESSION_TRANSACTED), null, null, true,
-                    source, time);
-        }
-    }
-
     /** Returns the session that takes an XA session's backlog in local transactions, and opens it if necessary. */
     PooledSession localTwin(PooledSession session) throws JMSException {
         if (session.localTwin == null) {
@@ -125,7 +115,9 @@ final class PortConnection {
     }
 
     void discard(PooledSession session) {
-        Stream.of(session.companion, session.localTwin).filter(Objects::nonNull).forEach(this::discard);
+        if (session.localTwin != null) {
+            discard(session.localTwin);
+        }
         whenIdle(session.resource() != null ? session.resource()::closeWhenIdle : Runnable::run,
                 () -> closeSession(session.jms()));
     }

@@ -14,11 +14,6 @@ record TrialConsumer(ConsumerType usual) implements ConsumerType {
     }
 
     @Override
-    public boolean usesLocalTransactions() {
-        return true;
-    }
-
-    @Override
     public boolean keepsUnmovableMessages() {
         return usual.keepsUnmovableMessages();
     }

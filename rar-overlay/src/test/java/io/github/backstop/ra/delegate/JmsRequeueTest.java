@@ -41,8 +41,10 @@ class JmsRequeueTest {
     private Activation activation;
 
     private JmsRequeue requeue(AnsweredSend sending, Map<String, String> settings) {
-        PortSettings.Builder values = PortSettings.builder()
-                .set(PortProperties.BACKOUT_THRESHOLD, 2, SettingSource.ACTIVATION_SPEC);
+        PortSettings.Builder values = PortSettings.builder();
+        if (!settings.containsKey("retryFor")) {
+            values.set(PortProperties.BACKOUT_THRESHOLD, 2, SettingSource.ACTIVATION_SPEC);
+        }
         settings.forEach((name, value) -> values.set(name, value, SettingSource.ACTIVATION_SPEC));
         port = ListenerPort.builder(new PortIdentity("requeued", "app", "Q"), new Delegate() {
             @Override
@@ -109,6 +111,15 @@ class JmsRequeueTest {
                 .containsEntry("backstop_timestamp", 7L).containsEntry("backstop_reason", 2362)
                 .containsEntry("backstop_failures", 2));
         assertThat(port.snapshot().moved()).isEqualTo(1);
+    }
+
+    @Test
+    void withRetryForAMessageThatIsNotPersistentStopsThePortForWantOfAPlace() {
+        JmsRequeue requeue = requeue(AnsweredSend.WAITS, Map.of("backoutRequeueQueue", "BOQ", "retryFor", "60"));
+        provider.full.add("BOQ");
+
+        assertThat(move(requeue, message(DeliveryMode.NON_PERSISTENT, Map.of())).isDone()).isFalse();
+        assertThat(stoppedBy()).isEqualTo(StoppedBy.NO_PLACE_FOR_MESSAGE);
     }
 
     @Test

@@ -66,7 +66,7 @@ class ReleasedCopyTest extends ActiveMqFixture {
         putCopyOn("BOQ");
 
         new QueueMove(new QueueMove.Request("port ORDERS", read("original"), 2, new Places("ORDERS", "BOQ", ""), false,
-                Map.of()), new RequeueConnection(new ActiveMQConnectionFactory(url), AnsweredSend.WAITS,
+                false, Map.of()), new RequeueConnection(new ActiveMQConnectionFactory(url), AnsweredSend.WAITS,
                 new MessageCopy("ORDERS", ObjectMessage::getObject), Clock.systemUTC()), Optional.of("ORDERS"))
                 .descend();
 

@@ -143,15 +143,14 @@ class BacklogTest {
     }
 
     @Test
-    void withoutATransactionAFailedMessageThatIsNotPersistentStillDoesNotReturn() throws Exception {
+    void withoutATransactionAFailedMessageThatIsNotPersistentReturns() throws Exception {
         site.send(good(100));
         site.sendNotPersistent("poison");
         TestBean bean = bean(false);
 
-        ListenerPortMXBean port = start(Consumers.ASF, bean);
+        start(Consumers.ASF, bean);
 
-        await().until(() -> port.getCommitted() == 100 && port.getRolledBack() > 0 && site.depth("Q1") == 0);
-        assertThat(bean.bodies()).containsOnlyOnce("poison");
+        await().until(() -> bean.seen().contains(new TestBean.Seen("poison", 2, true)));
     }
 
     @ParameterizedTest

@@ -79,11 +79,6 @@ class DeliveryErrorTest {
         }
 
         @Override
-        public boolean usesLocalTransactions() {
-            return false;
-        }
-
-        @Override
         public boolean loadsSessions() {
             return true;
         }

@@ -72,11 +72,6 @@ final class Differential implements AutoCloseable {
         boolean isPlainSession() {
             return nonAsfTimeout > 0;
         }
-
-        /** Whether the queue manager counts deliveries of what is not persistent. */
-        boolean bringsBackWhatIsNotPersistent() {
-            return transacted || isPlainSession();
-        }
     }
 
     Differential() throws MQException {

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** A connection consumer whose sessions have local transactions, as no port's have: section 7. */
+/** A connection consumer whose sessions have local transactions: section 7. */
 @Tag("client")
 @Tag("adapter")
 class LocalConsumerDifferentialTest {

@@ -16,6 +16,9 @@ import org.junit.jupiter.api.AfterEach;
 abstract class MoverFixture {
     static final String QUEUES = "DEFINE QLOCAL(BOQ)\nDEFINE QLOCAL(Q1) BOQNAME(BOQ)\nDEFINE QLOCAL(DLQ)\n"
             + "ALTER QMGR DEADQ(DLQ)\n";
+    /** A put to the alias NEWS publishes on the topic "news". */
+    static final String NEWS = "DEFINE TOPIC(NEWS) TOPICSTR('news')\n"
+            + "DEFINE QALIAS(NEWS) TARGTYPE(TOPIC) TARGET(NEWS)\n";
     /** Every {@link Original} has this id, and the same put time and correlation id. */
     static final String ID = "ID:" + "11".repeat(24);
 

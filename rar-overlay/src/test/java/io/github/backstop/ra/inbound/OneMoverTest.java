@@ -81,10 +81,10 @@ class OneMoverTest {
     }
 
     @Test
-    void withoutATransactionAMessageThatIsNotPersistentIsLostAndNobodyMovesIt() throws Exception {
+    void withoutATransactionAMessageThatIsNotPersistentIsMovedLikeAnyOther() throws Exception {
         site = new Site("DEFINE QLOCAL(BOQ)\nDEFINE QLOCAL(Q1)");
         TestBean bean = failing(false);
-        ListenerPortMXBean port = site.start("lost", bean, spec -> {
+        ListenerPortMXBean port = site.start("port", bean, spec -> {
             spec.setMaximumRetries("-1");
             spec.setBackoutThreshold("2");
             spec.setBackoutRequeueQueue("BOQ");
@@ -92,8 +92,8 @@ class OneMoverTest {
         site.sendNotPersistent("poison");
         site.send("second");
 
-        await().until(() -> site.queue("BOQ").isSettledAt(1) && site.depth("Q1") == 0);
-        assertThat(bean.bodies()).as("C25").containsExactly("poison", "second", "second");
-        await().until(() -> port.getMoved() == 1);
+        await().until(() -> site.queue("BOQ").isSettledAt(2) && site.depth("Q1") == 0);
+        assertThat(bean.bodies()).containsExactly("poison", "poison", "second", "second");
+        await().until(() -> port.getMoved() == 2);
     }
 }

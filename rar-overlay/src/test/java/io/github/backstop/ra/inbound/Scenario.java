@@ -44,9 +44,7 @@ record Scenario(String rows, Original message, String backoutQueue, String setup
      * else than its connection consumer does.
      */
     static List<Scenario> of(Differential.Way way) {
-        return all().stream()
-                .filter(one -> one.message().isPersistent() || way.bringsBackWhatIsNotPersistent())
-                .filter(one -> one.message().data().length >= 4 || !way.isPlainSession()).toList();
+        return all().stream().filter(one -> one.message().data().length >= 4 || !way.isPlainSession()).toList();
     }
 
     boolean isTakenByNothing() {

@@ -172,19 +172,16 @@ public final class Situation {
                 isWrapped() ? settings.deadLetterQueue() : get(SituationProperties.DEADQ));
     }
 
-    /** Only a plain session brings back what is not persistent where nothing takes it (A30, B17). */
+    /** Where nothing takes it, a non-persistent message stays only with a plain session (A30, B17) or retryFor. */
     PoisonMessage message() {
-        return new PoisonMessage(get(SituationProperties.PERSISTENT) || isNonAsf(),
+        return new PoisonMessage(get(SituationProperties.PERSISTENT) || isNonAsf() || mode.keepsUnmovableMessages(),
                 get(SituationProperties.DISCARD) || isWrapped() && settings.discardMessage(),
                 isWrapped() ? ExceptionReport.NONE : get(SituationProperties.REPORT));
     }
 
     /** Off the queue before the bean has seen it, so that no failure brings it back (C25). */
     boolean isTakenAtOnce() {
-        if (get(SituationProperties.TRANSACTED) || isWrapped() || hasOwnConsumer()) {
-            return false;
-        }
-        return isNonAsf() ? !get(SituationProperties.NON_ASF_ROLLBACK_ENABLED)
-                : !get(SituationProperties.PERSISTENT);
+        boolean acknowledges = isNonAsf() && !get(SituationProperties.NON_ASF_ROLLBACK_ENABLED);
+        return acknowledges && !get(SituationProperties.TRANSACTED) && !isWrapped();
     }
 }

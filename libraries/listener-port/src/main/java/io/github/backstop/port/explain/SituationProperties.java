@@ -50,7 +50,7 @@ public final class SituationProperties {
             .withSource("C24, C25");
 
     public static final PropertyDefinition<Boolean> PERSISTENT = PropertyDefinition
-            .of("persistent", Boolean.class, true, "Whether the message is persistent.").withSource("B17, C25");
+            .of("persistent", Boolean.class, true, "Whether the message is persistent.").withSource("B17");
 
     public static final PropertyDefinition<Boolean> DISCARD = PropertyDefinition
             .of("discard", Boolean.class, false, "Whether the message has MQRO_DISCARD_MSG.").withSource("A29, B14");

@@ -105,10 +105,10 @@ final class Warnings {
                     ? "set backoutRequeueQueue" : alter + "BOQNAME('...')");
         }
         if (places.deadLetterQueue().isEmpty()) {
+            boolean keepsAll = situation.isNonAsf() || situation.mode().keepsUnmovableMessages();
             add(Kind.NO_DEAD_LETTER_QUEUE, "there is no dead-letter queue: a message that the backout queue refuses "
-                    + "stops "
-                    + "the port, or is lost if it is not persistent", situation.isWrapped()
-                    ? "set deadLetterQueue" : "ALTER QMGR DEADQ('SYSTEM.DEAD.LETTER.QUEUE')");
+                    + "stops the port" + (keepsAll ? "" : ", or is lost if it is not persistent"),
+                    situation.isWrapped() ? "set deadLetterQueue" : "ALTER QMGR DEADQ('SYSTEM.DEAD.LETTER.QUEUE')");
         }
         if (places.backoutQueue().equals(situation.queue()) || places.deadLetterQueue().equals(situation.queue())) {
             add(Kind.BACKOUT_QUEUE_IS_INPUT, "the backout or dead-letter queue is also the input queue, so the message "

@@ -94,7 +94,8 @@ class WarningsTest {
         "BOQNAME= DEADQ=, NO_PLACE, ORDERS",
         "backoutQueueReason=2053 discard=true, DISCARDED, ''",
         "discard=true, BACKED_OUT_TO_QUEUE, ORDERS.BOQ",
-        "transacted=false persistent=false, LOST, ''",
+        "transacted=false persistent=false, BACKED_OUT_TO_QUEUE, ORDERS.BOQ",
+        "transacted=false nonASFTimeout=1 nonASFRollbackEnabled=false, LOST, ''",
         "transacted=false persistent=false engine=BACKSTOP, BACKED_OUT_TO_QUEUE, ORDERS.BOQ"})
     void theLadderOfTheRunTimeSaysWhereAMessageEnds(String changes, Ending.Kind kind, String queue) {
         Ending ending = explain(changes).rounds().get(0).ending();

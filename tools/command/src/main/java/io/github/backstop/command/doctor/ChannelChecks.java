@@ -27,7 +27,7 @@ final class ChannelChecks {
         PortSettings settings = Situation.of(ports.values()).settings();
         Consumer consumer = ports.values().getOrDefault(SituationProperties.NON_ASF_TIMEOUT.name(), "0").strip()
                 .equals("0") ? Consumer.expected(settings, true) : Consumer.NON_ASF;
-        ChannelUse use = new ChannelUse("", "", ChannelUse.connections(settings, consumer, true),
+        ChannelUse use = new ChannelUse("", "", ChannelUse.connections(settings, consumer),
                 ChannelInquiry.sharesSockets(connection));
         ChannelNeed need = new ChannelNeed(Collections.nCopies(ports.servers(), Collections.nCopies(queues, use)));
         ChannelLimits limits = ChannelInquiry.limits(manager, connection);

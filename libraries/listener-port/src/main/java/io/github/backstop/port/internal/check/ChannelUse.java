@@ -32,13 +32,12 @@ public record ChannelUse(String channel, String user, int connections, boolean s
     }
 
     /** Counts as docs/reference/tuning.md does. IBM's client connects once for each JMS connection and session. */
-    public static int connections(PortSettings settings, Consumer consumer, boolean transacted) {
+    public static int connections(PortSettings settings, Consumer consumer) {
         int sessions = settings.maximumSessions();
         int forStops = settings.stopScope() == StopScope.CLUSTER ? CONTROL_CONNECTIONS : 0;
         return forStops + switch (consumer) {
-            case IBM -> (transacted ? sessions : 2 * sessions) + 1;
             case BACKSTOP -> sessions + 2;
-            case NON_ASF -> sessions + 1;
+            case IBM, NON_ASF -> sessions + 1;
         };
     }
 

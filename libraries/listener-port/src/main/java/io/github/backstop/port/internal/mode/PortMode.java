@@ -167,6 +167,11 @@ public final class PortMode {
         return queue;
     }
 
+    /** Returns whether even a non-persistent message stays, and stops the port, if no other queue accepts it. */
+    public boolean keepsUnmovableMessages() {
+        return isTimed();
+    }
+
     /** Returns whether the port or IBM's client moves messages, and why. */
     public EngineChoice engine() {
         return engine;
