@@ -7,6 +7,7 @@ import io.github.backstop.ra.asf.AsfConsumer;
 import io.github.backstop.ra.inbound.ConsumerType;
 import io.github.backstop.ra.inbound.DeliveryLoop;
 import io.github.backstop.ra.inbound.Finder;
+import io.github.backstop.ra.inbound.MessageSource;
 import io.github.backstop.ra.inbound.QueueAccess;
 import io.github.backstop.ra.nonasf.NonAsfConsumer;
 import java.time.Duration;
@@ -29,6 +30,12 @@ public record MarkingConsumer(Supplier<Optional<List<String>>> selectors, boolea
     @Override
     public String name() {
         return NAME;
+    }
+
+    /** A selector needs a JMS browser, which moves what it meets. */
+    @Override
+    public boolean letsClientMove(MessageSource source) {
+        return source.selector() != null;
     }
 
     /**

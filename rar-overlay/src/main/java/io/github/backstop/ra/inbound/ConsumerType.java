@@ -26,6 +26,11 @@ public interface ConsumerType {
         return false;
     }
 
+    /** Returns whether IBM's client sees a message at BOTHRESH before the port does, and then moves it. */
+    default boolean letsClientMove(MessageSource source) {
+        return true;
+    }
+
     /** Returns whether sessions may use the {@link DirectReceiver}. */
     default boolean receivesDirectly() {
         return false;

@@ -81,6 +81,8 @@ final class PoisonGuard {
 
     /** A stopping port moves nothing. With a free session, IBM's connection consumer has begun its move already. */
     private static boolean precedesClient(DeliveryLoop loop) {
-        return loop.isAdmitting() && (!loop.type().loadsSessions() || loop.settings().maximumSessions() == 1);
+        ConsumerType type = loop.type();
+        boolean clientHasBegun = type.loadsSessions() && loop.settings().maximumSessions() > 1;
+        return loop.isAdmitting() && type.letsClientMove(loop.source()) && !clientHasBegun;
     }
 }

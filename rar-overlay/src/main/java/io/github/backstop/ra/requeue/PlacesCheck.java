@@ -67,14 +67,18 @@ public final class PlacesCheck {
             }
         }, null);
         OwnThreads.start("check", port, check);
-        long patience = Math.min(PATIENCE.toMillis(), settings.connectTimeout().toMillis() / 2);
         try {
-            if (!activation.time().completes(check, Duration.ofMillis(patience))) {
+            if (!activation.time().completes(check, patience(settings))) {
                 MoverMessage.CHECK_IS_SLOW.log(port, source.baseName());
             }
         } catch (ExecutionException e) {
             notChecked(neverMoves, MqFailure.of(e.getCause()).text());
         }
+    }
+
+    /** Returns how long a start waits for a shared connection. */
+    static Duration patience(PortSettings settings) {
+        return Duration.ofMillis(Math.min(PATIENCE.toMillis(), settings.connectTimeout().toMillis() / 2));
     }
 
     private Void ask(MQQueueManager manager, Activation activation, boolean neverMoves) throws MQException {

@@ -95,6 +95,9 @@ public interface Requeue extends AutoCloseable {
     /** Makes the move that IBM's client would make at its next get of this failed message, if there is one. */
     default void moveBeforeClient(MessageReference message, FailedDelivery failure) { }
 
+    /** As {@link #moveBeforeClient}, for messages that are at BOTHRESH already. Call it before the first get. */
+    default void moveWaitingBeforeClient(boolean hasSelector) { }
+
     /** Returns whether the latest move was of a message with this id. */
     default boolean hasJustMoved(String messageId) {
         return false;

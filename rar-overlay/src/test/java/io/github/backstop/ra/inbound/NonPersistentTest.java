@@ -76,7 +76,6 @@ class NonPersistentTest extends MoverFixture {
         List<Verb> calls = site.queueManager().recorder().calls().stream().skip(before).map(RecordedCall::verb)
                 .filter(verb -> verb != Verb.MQPUT && verb != Verb.MQOPEN && verb != Verb.MQCLOSE)
                 .filter(verb -> verb != Verb.DELIVER).toList(); // the answer to a request
-System.out.println("ROUND " + persistent + " " + acknowledgement + " " + calls.stream().collect(java.util.stream.Collectors.groupingBy(v -> v, java.util.stream.Collectors.counting())));
         assertThat(calls.size() / 50).isLessThanOrEqualTo(3);
     }
 

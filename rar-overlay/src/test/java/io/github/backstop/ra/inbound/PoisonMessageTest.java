@@ -158,7 +158,7 @@ class PoisonMessageTest {
     }
 
     @Test
-    void withoutATransactionAnExceptionLetsTheClientBackOut() throws Exception {
+    void withoutATransactionAnExceptionBacksTheMessageOut() throws Exception {
         site = new Site("DEFINE QLOCAL(BOQ)\nDEFINE QLOCAL(Q1) BOTHRESH(3) BOQNAME(BOQ)");
         TestBean bean = TestBean.withoutTransaction("bean", (message, transaction) -> {
             if (isPoison(message)) {
