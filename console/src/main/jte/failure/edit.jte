@@ -10,9 +10,8 @@
   <div class="heading"><h1>Edit and resend</h1><code class="quiet wrap">${message.messageId()}</code></div>
   <form class="card padded stack" data-verb="edit">
     <input type="hidden" name="id" value="${message.id()}">
-    <p>The edited message replaces the original in one transaction. The old body is not kept:
-      <a href="${Link.to("api/failed-message/body").with("id", message.id()).href()}">download it</a> first if you
-      need it.</p>
+    <p>The edited message replaces the original in one transaction. The trash queue keeps the original, which you
+      can download from its page under <a href="jobs">Jobs</a>. An edit cannot be undone.</p>
     @if(editor.text().isPresent())
       <%-- a browser drops the first line break of a text area --%>
       <label class="field">Body

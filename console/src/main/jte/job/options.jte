@@ -18,14 +18,11 @@
   </label>
 @else
   @if(verb.equals("delete"))
-    @if(undoPeriod.isPresent())
-      <p class="notice warn"><b>You can undo this on the job's page for
-        ${Format.count(undoPeriod.get().toHours(), "hour")}.</b> Behind a wrapped adapter, a delete is final at once.</p>
-    @else
-      <p class="notice bad"><b>Deleted messages cannot be restored.</b> The audit keeps each id, but no content.</p>
-    @endif
+    <p class="notice warn"><b>You can undo this on the job's page for
+      ${Format.count(undoPeriod.orElseThrow().toHours(), "hour")}.</b> If the trash queue cannot be used, you are asked
+      again.</p>
     <label><input type="checkbox" name="confirm" value="${plan.count()}" required>
-      Delete ${plan.count() == 1 ? "this message" : "these messages"}${undoPeriod.isPresent() ? "" : " permanently"}</label>
+      Delete ${plan.count() == 1 ? "this message" : "these messages"}</label>
   @elseif(verb.equals("move"))
     <label class="field">Target queue<input id="target" name="target" required spellcheck="false"></label>
   @else

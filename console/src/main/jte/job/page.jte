@@ -57,6 +57,10 @@
           @if(status.ended().isPresent())<dt>Ended</dt><dd>@template.part.time(status.ended().get())</dd>@endif
           <dt>Server</dt><dd id="server">${status.server()}</dd>
           @if(job.mayUndo())<dt>Undo until</dt><dd>@template.part.time(status.undoUntil().get())</dd>@endif
+          @if(!status.undoneBy().isEmpty())
+            <dt>Undo</dt>
+            <dd><a id="undone-by" href="${Link.to("job").with("id", status.undoneBy()).href()}">See its job</a></dd>
+          @endif
         </dl>
       </div>
     </div>

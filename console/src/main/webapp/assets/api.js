@@ -3,7 +3,7 @@
 
 export const url = (path) => new URL(`../${path}`, import.meta.url);
 
-// Resolves to the API's answer with `ok` and `conflict` added; never rejects.
+// Resolves to the API's answer with `ok`, `conflict`, `noTrash` and `job` added; never rejects.
 export async function post(path, body) {
   try {
     const response = await fetch(url(`api/${path}`), {
@@ -12,7 +12,13 @@ export async function post(path, body) {
       body,
     });
     if (response.status === 401) return { ok: false, message: "Your session has ended. Reload the page to log in." };
-    return { ...await response.json(), ok: response.ok, conflict: response.status === 409 };
+    return {
+      ...await response.json(),
+      ok: response.ok,
+      conflict: response.status === 409,
+      noTrash: response.headers.has("X-Backstop-No-Trash"),
+      job: response.headers.get("X-Backstop-Job"),
+    };
   } catch {
     return { ok: false, message: "No answer from the server. Check the history before you repeat the action." };
   }

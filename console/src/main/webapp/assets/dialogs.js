@@ -3,14 +3,17 @@
 const TOAST_MS = 6000;
 let toastTimer = 0;
 
-// An error stays until it is dismissed.
-export function toast({ ok, message }) {
+// An error, or a message with a link, stays until it is dismissed.
+export function toast({ ok, message, link }) {
   const element = document.getElementById("toast");
   clearTimeout(toastTimer);
   element.className = ok ? "notice good" : "notice bad";
   element.hidden = false;
   element.querySelector("p").textContent = message;
-  if (ok) toastTimer = setTimeout(dismissToast, TOAST_MS);
+  if (link) {
+    const anchor = Object.assign(document.createElement("a"), { href: link.href, textContent: link.text });
+    element.querySelector("p").append(" ", anchor);
+  } else if (ok) toastTimer = setTimeout(dismissToast, TOAST_MS);
 }
 
 export function dismissToast() {

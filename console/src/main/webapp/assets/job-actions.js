@@ -3,6 +3,7 @@
 
 import { fields, post, url } from "./api.js";
 import { answerIn, confirmed } from "./dialogs.js";
+import { postKeeping } from "./trash.js";
 
 async function startJob(form, dryRun) {
   const needed = [...form.elements].filter((field) => !(dryRun && field.name === "confirm"));
@@ -16,7 +17,8 @@ async function startJob(form, dryRun) {
     parameters.set("confirm", Math.min(parameters.get("confirm"), parameters.get("most")));
   }
   form.querySelector("output").hidden = true;
-  const job = await post(`jobs/${form.dataset.verb}`, parameters);
+  const path = `jobs/${form.dataset.verb}`;
+  const job = await (dryRun ? post(path, parameters) : postKeeping("Delete", path, parameters));
   if (!job.ok) {
     answerIn(form, job);
   } else if (dryRun) {
@@ -33,7 +35,7 @@ async function editAndResend({ form }) {
   const editor = form.querySelector("textarea");
   const body = file ? new Blob([file], { type: "application/octet-stream" })
     : editor.value.replaceAll("\n", editor.dataset.crlf === "crlf" ? "\r\n" : "\n");
-  const answer = await post(`failed-message/edit-and-resend?${fields(form)}`, body);
+  const answer = await postKeeping("Edit", `failed-message/edit-and-resend?${fields(form)}`, body);
   answerIn(form, answer);
   form.querySelector(".buttons").hidden = answer.ok;
 }

@@ -4,6 +4,7 @@
 import { fields, post, url } from "./api.js";
 import { answerIn, confirmed, count } from "./dialogs.js";
 import { selectAll, selected } from "./selection.js";
+import { postKeeping } from "./trash.js";
 
 const STOP_EFFECT = "Deliveries in progress finish. Other messages wait on the queue until the next start.";
 const ORDER_EFFECT = "This changes the order: later messages are processed first.";
@@ -30,9 +31,17 @@ async function postAndLeave(button, path) {
   return answer;
 }
 
-function onMessage(button) {
-  const { action, message, place } = button;
-  return postAndLeave(button, `messages/${segmentOf(message)}/${action}?place=${place}`);
+const messagePath = ({ action, message, place }) => `messages/${segmentOf(message)}/${action}?place=${place}`;
+const onMessage = (button) => postAndLeave(button, messagePath(button));
+
+// The job's page has the button that undoes it.
+async function deleteMessage(button) {
+  const answer = await postKeeping("Delete", `${pathOf(button)}/${messagePath(button)}`);
+  if (!answer.ok) return answer;
+  const job = url(`job?id=${encodeURIComponent(answer.job)}`);
+  if (button.next) location.replace(answer.permanently ? url(button.next) : job);
+  if (answer.permanently) return answer;
+  return { ok: true, message: `Message ${button.message} was deleted.`, link: { href: job, text: "Undo…" } };
 }
 
 const onWaiting = ({ action, port, message, server }) =>
@@ -130,9 +139,9 @@ export const portActions = {
   resend: onMessage,
   delete: async (button) => await confirmed({
     title: "Delete this message?",
-    text: `${button.message} cannot be restored. The history keeps its id, but not its content.`,
+    text: `${button.message} goes to the trash queue. You can undo that under Jobs, until it is purged.`,
     yes: "Delete",
-  }) && onMessage(button),
+  }) && deleteMessage(button),
 
   "erase-history": async (button) => await confirmed({
     title: "Erase this message's history?",

@@ -161,6 +161,8 @@ public class FailedMessageResource {
             @QueryParam("target") @DefaultValue("") String target,
             @Parameter(description = "Convert text also for a message that is not declared as text.")
             @QueryParam("convert") @Accepts(ValueRule.FLAG) @DefaultValue("false") Boolean convert,
+            @Parameter(description = JobResource.PERMANENTLY)
+            @QueryParam("permanently") @Accepts(ValueRule.FLAG) @DefaultValue("false") Boolean permanently,
             InputStream body) throws IOException {
         Originals.require("edit messages");
         String type = Objects.requireNonNullElse(request.getHeader(HttpHeaders.CONTENT_TYPE), "");
@@ -174,8 +176,10 @@ public class FailedMessageResource {
             edited = TextBody.toStored(RequestText.decode(edited, request, StandardCharsets.UTF_8),
                     bytes -> read(id, bytes).content(), convert);
         }
-        return new Message("The edited message was sent to " + jobs.editAndResend(ParameterCheck.required("id", id),
-                edited, target, ConsoleApi.requester(request)) + ".");
+        BulkJobs.Edited sent = jobs.editAndResend(ParameterCheck.required("id", id), edited, target, permanently,
+                ConsoleApi.requester(request));
+        return new Message("The edited message was sent to " + sent.target() + "."
+                + (sent.job().isEmpty() ? "" : " Job " + sent.job() + " keeps the original."));
     }
 
     private MessageDetail read(String id, int bodyBytes) {

@@ -10,6 +10,7 @@ import io.github.backstop.console.api.model.Message;
 import io.github.backstop.console.api.model.OpenRecords;
 import io.github.backstop.console.api.model.PortMessage;
 import io.github.backstop.console.api.model.QueuedMessage;
+import io.github.backstop.console.failures.BulkJobs;
 import io.github.backstop.console.log.ConsoleMessage;
 import io.github.backstop.console.retrying.RetryingMessages;
 import io.github.backstop.console.security.Caller;
@@ -42,6 +43,7 @@ import java.util.function.UnaryOperator;
 import javax.management.MBeanServer;
 import javax.management.openmbean.CompositeData;
 import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 
@@ -54,12 +56,14 @@ public class PortMessageResource {
 
     private static final String MESSAGE = ConsoleApi.PORT + "/messages/" + ConsoleApi.MESSAGE_ID;
     private static final Map<String, String> PARTICIPLES =
-            Map.of("move", "moved", "skip", "skipped", "delete", "deleted", "resend", "resent");
+            Map.of("move", "moved", "skip", "skipped", "resend", "resent");
 
     @Inject
     private Ports ports;
     @Inject
     private Fleet fleet;
+    @Inject
+    private BulkJobs jobs;
     @Inject
     private Journal journal;
     @Inject
@@ -132,10 +136,21 @@ public class PortMessageResource {
 
     @POST
     @Path(MESSAGE + "/delete")
-    @Operation(summary = "Delete a message permanently.")
-    public Message deleteMessage(@PathParam("port") String port, @PathParam("messageId") String messageId,
-            @QueryParam("place") @Accepts(ValueRule.PLACE) @DefaultValue("") String place) {
-        return handle("delete", port, messageId, place);
+    @Operation(summary = "Move a message to the trash queue, or delete it permanently. X-Backstop-Job names the job.")
+    @APIResponseSchema(value = Message.class, responseCode = "200", responseDescription = "OK")
+    public Response deleteMessage(@PathParam("port") String port, @PathParam("messageId") String id,
+            @QueryParam("place") @Accepts(ValueRule.PLACE) @DefaultValue("") String place,
+            @Parameter(description = JobResource.PERMANENTLY)
+            @QueryParam("permanently") @Accepts(ValueRule.FLAG) @DefaultValue("false") Boolean permanently) {
+        String messageId = MessageIds.of(id);
+        String where = place.isBlank() ? "" : " (" + place + ")";
+        Response answer = DeleteAnswer.of(new PortAudit(request, port, "delete of message " + messageId + where),
+                () -> jobs.deleteOfPort(port, place, messageId, permanently, ConsoleApi.requester(request)),
+                job -> "message " + messageId + " was deleted" + (permanently ? " permanently" : ""));
+        if (isInput(place)) {
+            new RetryingMessages(fleet).removed(port, messageId);
+        }
+        return answer;
     }
 
     @POST

@@ -5,7 +5,6 @@ import io.github.backstop.console.deadletters.RedriveSelection;
 import io.github.backstop.console.deadletters.RedriveWish;
 import io.github.backstop.fleet.internal.queues.MessageContent;
 import java.time.Duration;
-import java.util.Optional;
 
 /** Resends, moves and deletes failed messages, each in its own unit of work. Only operators may. Thread safe. */
 public interface BulkJobs {
@@ -17,6 +16,16 @@ public interface BulkJobs {
 
     /** Starts a job that sends dead letters to the queues in their headers, as the port's user: one at a time. */
     JobStatus redrive(String port, RedriveSelection letters, RedriveWish wish, Requester requester);
+
+    /**
+     * Deletes one message that a port lists, and returns the job once it is done. Throws if it is not.
+     *
+     * @param place INPUT, BACKOUT or DEAD_LETTER; empty for the first
+     */
+    JobStatus deleteOfPort(String port, String place, String messageId, boolean permanently, Requester requester);
+
+    /** The same for the first messages of any queue, or for the one with an id. */
+    JobStatus deleteFromQueue(QueueRange range, boolean permanently, Requester requester);
 
     JobStatus status(String jobId);
 
@@ -32,8 +41,8 @@ public interface BulkJobs {
     /** Starts a job that moves a delete's messages from the trash queue back to where they were. */
     JobStatus undo(String jobId, Requester requester);
 
-    /** Returns for how long a delete can be undone; empty without a trash queue. */
-    Optional<Duration> undoPeriod();
+    /** Returns for how long a delete can be undone. */
+    Duration undoPeriod();
 
     /** Returns whether the system property {@code backstop.messages.edit} is true. */
     boolean isEditEnabled();
@@ -41,8 +50,15 @@ public interface BulkJobs {
     /**
      * Replaces a message's body and resends it in one unit of work. {@link MessageContent#encode} converts text.
      *
-     * @param target required if the origin is unknown, else empty
-     * @return the queue that it went to
+     * @param target      required if the origin is unknown, else empty
+     * @param permanently whether the original is not kept on the trash queue
      */
-    String editAndResend(String id, byte[] body, String target, Requester requester);
+    Edited editAndResend(String id, byte[] body, String target, boolean permanently, Requester requester);
+
+    /**
+     * @param target the queue that the edited message went to
+     * @param job    that keeps the original; empty if none does
+     */
+    record Edited(String target, String job) {
+    }
 }

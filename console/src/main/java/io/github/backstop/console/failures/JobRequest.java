@@ -12,9 +12,10 @@ import io.github.backstop.fleet.internal.queues.Action;
  * @param dryRun    finds each message and opens its target, but changes nothing
  * @param confirmed required to start a delete that is no dry run
  * @param origin    for a resend, the port that the operator has chosen for messages whose origin is unknown
+ * @param permanently whether a delete does without the trash queue
  */
 public record JobRequest(Action action, Selection selection, String target, int most, double perSecond, boolean dryRun,
-        boolean confirmed, String origin) {
+        boolean confirmed, String origin, boolean permanently) {
     private static final int MAX_PER_SECOND = 1_000_000;
 
     public JobRequest {
@@ -39,10 +40,14 @@ public record JobRequest(Action action, Selection selection, String target, int 
 
     public JobRequest(Action action, Selection selection, String target, int most, double perSecond, boolean dryRun,
             boolean confirmed) {
-        this(action, selection, target, most, perSecond, dryRun, confirmed, "");
+        this(action, selection, target, most, perSecond, dryRun, confirmed, "", false);
     }
 
     public JobRequest withOrigin(String port) {
-        return new JobRequest(action, selection, target, most, perSecond, dryRun, confirmed, port);
+        return new JobRequest(action, selection, target, most, perSecond, dryRun, confirmed, port, permanently);
+    }
+
+    public JobRequest withPermanently(boolean value) {
+        return new JobRequest(action, selection, target, most, perSecond, dryRun, confirmed, origin, value);
     }
 }

@@ -20,10 +20,12 @@ import java.util.Optional;
  * @param waiting     the other resent messages, when the job last looked
  * @param server      that runs the job, or last ran it
  * @param ports       where its messages failed; an empty name stands for messages of no known port
- * @param undoUntil   present while a delete's messages are kept
+ * @param undoUntil   present while a delete can be undone
+ * @param keptUntil   present until the messages of a delete, or the original of an edit, are purged
+ * @param undoneBy    the latest job that was to undo this delete; usually empty
  */
 public record JobStatus(String id, Action action, boolean dryRun, String operator, JobState state,
         int total, int done, int gone, int refused, Map<String, Integer> targets, String note, Instant started,
         Optional<Instant> ended, int processed, int failedAgain, int waiting, String server, List<String> ports,
-        boolean resumable, Optional<Instant> undoUntil) {
+        boolean resumable, Optional<Instant> undoUntil, Optional<Instant> keptUntil, String undoneBy) {
 }

@@ -7,7 +7,6 @@ import io.github.backstop.console.api.http.ProgressHeaders;
 import io.github.backstop.console.failures.JobState;
 import io.github.backstop.console.testing.Http;
 import io.github.backstop.fleet.internal.journal.OperatorAction;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -85,11 +84,8 @@ class FailedMessageApiTest {
     }
 
     @Test
-    void aDeleteIsCalledPermanentOnlyWithoutATrashQueue() {
-        assertThat(API.send("POST /jobs/delete?group=g1&confirm=2").body.toString()).contains("permanently");
-
-        API.failures.undoPeriod = Optional.of(Duration.ofHours(72));
-
+    void aDeleteIsCalledPermanentOnlyOnRequest() {
+        assertThat(API.send("POST /jobs/delete?group=g1&permanently=true").body.toString()).contains("permanently");
         assertThat(API.send("POST /jobs/delete?group=g1&confirm=2").body.toString())
                 .contains("(confirm=3)", "keeps them for 72 hours").doesNotContain("permanently");
     }

@@ -20,7 +20,8 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 class AuditFirstTest extends Incident {
     private static final Set<String> CHANGES =
-            Set.of("handleMessage", "resendMessage", "redrive", "workOn", "workOnListed", "edit");
+            Set.of("handleMessage", "resendMessage", "redrive", "workOn", "workOnListed", "editAndKeep",
+                    "moveAs");
 
     private final List<String> announced = new CopyOnWriteArrayList<>();
     private volatile Runnable afterAnnouncement = () -> { };
@@ -69,7 +70,7 @@ class AuditFirstTest extends Incident {
         System.setProperty("backstop.messages.edit", "true");
         List<String> ids = rows.stream().map(FailedMessage::messageId).toList();
 
-        console.failures.jobs().editAndResend(rows.get(0).id(), new byte[] {'x'}, "", OPERATOR);
+        console.failures.jobs().editAndResend(rows.get(0).id(), new byte[] {'x'}, "", false, OPERATOR);
         assertThat(console.send("POST /ports/LP.ORDERS/queue-work?verb=delete&queue=BOQ&most=1")).startsWith("200");
         assertThat(console.send("POST /ports/LP.ORDERS/queue-work?verb=move&queue=BOQ&target=TYPO")).startsWith("409");
 
@@ -84,11 +85,11 @@ class AuditFirstTest extends Incident {
         urgent.priority = 9;
         afterAnnouncement = () -> assertThatNoException().isThrownBy(() -> sender.put("BOQ", urgent));
 
-        assertThat(console.send("POST /ports/LP.ORDERS/queue-work?verb=delete&queue=BOQ&most=2"))
-                .contains("delete of queue BOQ: 2 messages");
+        assertThat(console.send("POST /ports/LP.ORDERS/queue-work?verb=move&queue=BOQ&target=OTHER&most=2"))
+                .contains("move of queue BOQ: 2 messages");
 
         assertThat(bodies("BOQ")).containsExactly("urgent");
-        assertThat(audited("delete of queue BOQ")).containsExactlyInAnyOrderElementsOf(announced);
+        assertThat(audited("move of queue BOQ")).containsExactlyInAnyOrderElementsOf(announced);
     }
 
     private List<String> audited(String start) {

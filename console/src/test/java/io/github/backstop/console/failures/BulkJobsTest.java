@@ -42,7 +42,7 @@ class BulkJobsTest extends Incident {
                 .allSatisfy(bad -> assertThatThrownBy(() -> run(bad)).isInstanceOf(IllegalArgumentException.class));
 
         assertThat(list(MessageQuery.ALL)).isEqualTo(before);
-        assertThat(auditedIds("deleted from BOQ")).isEmpty();
+        assertThat(auditedIds("deleted from BOQ, and kept on ORDERS.TRASH")).isEmpty();
     }
 
     @Test
@@ -57,7 +57,7 @@ class BulkJobsTest extends Incident {
         run(request(DELETE, new Selection.Matching(MessageQuery.ALL, Optional.of(plan.asOf())), ""));
 
         assertThat(bodies("BOQ")).containsExactly("late");
-        assertThat(auditedIds("deleted from BOQ")).containsExactlyInAnyOrderElementsOf(ids);
+        assertThat(auditedIds("deleted from BOQ, and kept on ORDERS.TRASH")).containsExactlyInAnyOrderElementsOf(ids);
     }
 
     @Test

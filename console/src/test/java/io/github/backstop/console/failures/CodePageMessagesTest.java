@@ -12,7 +12,6 @@ import io.github.backstop.console.api.model.BrowsedMessage;
 import io.github.backstop.console.testing.Http;
 import io.github.backstop.console.testing.PrivacyRules;
 import io.github.backstop.fleet.internal.member.TestServer;
-import io.github.backstop.fleet.internal.queues.Action;
 import io.github.backstop.formats.StructureOutput;
 import io.github.backstop.port.policy.Fingerprint;
 import io.github.backstop.requeue.JmsTraits;
@@ -35,7 +34,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** What IBM's client gives the bean is the judge of what the console shows, finds and writes. */
 class CodePageMessagesTest extends Incident {
     private static final String EDIT = "backstop.messages.edit";
-    private static final String TRASH_QUEUE = "backstop.messages.trashQueue";
     private static final String UNICODE = "Müller 订单 😀";
     private static final List<Text> TEXTS = List.of(new Text(943, 273, "x-IBM943C", "受注 C:\\in a~b"),
             new Text(932, 273, "x-IBM942C", "檜山 籠池"), new Text(954, 273, "x-IBM33722", "髙橋"),
@@ -60,7 +58,6 @@ class CodePageMessagesTest extends Incident {
     @AfterEach
     void forgetTheSettings() {
         System.clearProperty(EDIT);
-        System.clearProperty(TRASH_QUEUE);
     }
 
     @Test
@@ -78,7 +75,8 @@ class CodePageMessagesTest extends Incident {
                 .as("the bean would read a backslash").hasMessageContaining("CCSID 943");
         for (int i = 0; i < rows.size(); i++) {
             String id = rows.get(i).id();
-            jobs.editAndResend(id, contents.read(id, 0, OPERATOR).content().encode(texts().get(i) + "!"), "", OPERATOR);
+            jobs.editAndResend(id, contents.read(id, 0, OPERATOR).content().encode(texts().get(i) + "!"), "",
+                    false, OPERATOR);
         }
         await().until(() -> processed.size() == TEXTS.size());
         assertThat(processed).containsExactlyElementsOf(texts().stream().map(text -> text + "!").toList());
@@ -202,10 +200,9 @@ class CodePageMessagesTest extends Incident {
     @Test
     @Tag("slow")
     void aDeleteOfAnEarlierReleaseCanBeUndone() throws Exception {
-        System.setProperty(TRASH_QUEUE, "OTHER");
         stoppedPort("ORDERS");
         sender.put("BOQ", TEXTS.get(0).message());
-        JobStatus delete = run(request(Action.DELETE, EVERYTHING, ""));
+        JobStatus delete = deleteAsReleased(EVERYTHING, "OTHER", 72);
         int rewritten = journal.database().transaction(connection -> {
             try (PreparedStatement update = connection.prepareStatement(
                     "update backstop_job_item set fingerprint = replace(fingerprint, ?, ?) where fingerprint like ?")) {

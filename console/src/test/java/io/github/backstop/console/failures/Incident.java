@@ -8,6 +8,7 @@ import io.github.backstop.console.failures.service.FailureServices;
 import io.github.backstop.fleet.internal.journal.HistoryQuery;
 import io.github.backstop.fleet.internal.journal.Journal;
 import io.github.backstop.fleet.internal.journal.JournalEntry;
+import io.github.backstop.fleet.internal.journal.Sql;
 import io.github.backstop.fleet.internal.queues.Action;
 import io.github.backstop.port.internal.fleet.RefusedPorts;
 import io.github.backstop.port.management.ListenerPortMXBean;
@@ -79,6 +80,9 @@ abstract class Incident {
                 DEFINE QALIAS(SHARED.ALIAS) TARGET(SHARED)
                 DEFINE QLOCAL(BOQ)
                 DEFINE QLOCAL(SHARED)
+                DEFINE QLOCAL(ORDERS.TRASH)
+                DEFINE QLOCAL(REFUNDS.TRASH)
+                DEFINE QLOCAL(RETURNS.TRASH)
                 DEFINE QLOCAL(OTHER)
                 DEFINE QLOCAL(DLQ)
                 ALTER QMGR DEADQ(DLQ)
@@ -229,6 +233,15 @@ abstract class Incident {
 
     JobStatus run(JobRequest request) {
         return end(jobs.start(request, OPERATOR));
+    }
+
+    /** Leaves the queues and the tables as a delete of 0.13.0 did, which moved messages to its trash unchanged. */
+    JobStatus deleteAsReleased(Selection selection, String trash, int hours) {
+        JobStatus move = run(request(Action.MOVE, selection, trash));
+        journal.database().transaction(connection -> Sql.update(connection, "update backstop_job set action = "
+                + "'DELETE', targets = '', keep_seconds = ?, kept_until = ? where id = ?", hours * 3600,
+                move.ended().orElseThrow().plus(Duration.ofHours(hours)), move.id()));
+        return jobs.status(move.id());
     }
 
     JobStatus end(JobStatus job) {

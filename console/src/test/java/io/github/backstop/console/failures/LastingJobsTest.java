@@ -69,7 +69,7 @@ class LastingJobsTest extends Incident {
         assertThat(bodies("BOQ")).containsExactly("order 0", "order 1", "order 2");
         assertThat(list(MessageQuery.ALL)).extracting(row -> row.cause().reasonCode()).contains(2053);
         assertThat(bodies("OTHER")).containsExactly("somebody else's");
-        assertThatThrownBy(() -> jobs.undo(delete.id(), OPERATOR)).hasMessageContaining("No message of job");
+        assertThatThrownBy(() -> jobs.undo(delete.id(), OPERATOR)).hasMessageContaining("was already undone");
     }
 
     @Test
@@ -91,10 +91,9 @@ class LastingJobsTest extends Incident {
         "update backstop_job_item set outcome = 'GONE' where item = 2",
         "update backstop_job_item set fingerprint = 'wrong' where item = 2"})
     void anUndoNamesWhatItLeavesOnTheTrashQueue(String damage) throws Exception {
-        System.setProperty(TRASH_QUEUE, "OTHER");
         sender.put("BOQ", 3, i -> Sender.text("order " + i + " ".repeat(6000)));
         String last = list(MessageQuery.ALL).get(2).messageId();
-        JobStatus delete = run(request(DELETE, EVERYTHING, ""));
+        JobStatus delete = deleteAsReleased(EVERYTHING, "OTHER", 72);
         journal.database().transaction(connection -> Sql.update(connection, damage));
 
         JobStatus started = jobs.undo(delete.id(), OPERATOR);
@@ -109,9 +108,8 @@ class LastingJobsTest extends Incident {
     /** Past 19 traits, a fingerprint changes when a later release can decode the body. */
     @Test
     void anUndoNamesAMessageThatAgreesInItsIdAndBody() throws Exception {
-        System.setProperty(TRASH_QUEUE, "OTHER");
         sender.put("BOQ", Sender.text("order"));
-        JobStatus delete = run(request(DELETE, EVERYTHING, ""));
+        JobStatus delete = deleteAsReleased(EVERYTHING, "OTHER", 72);
         journal.database().transaction(connection -> Sql.update(connection,
                 "update backstop_job_item set fingerprint = fingerprint || '.0123456789abcdef'"));
 
@@ -134,11 +132,10 @@ class LastingJobsTest extends Incident {
 
     @Test
     void anUndoDoesNotGuessBetweenLongMessagesWithOneIdAndPutTime() throws Exception {
-        System.setProperty(TRASH_QUEUE, "OTHER");
         sender.putCopy("BOQ", Sender.text("x".repeat(6000) + "Adams"));
         sender.putCopy("BOQ", Sender.text("x".repeat(6000) + "Baker"));
-        run(request(DELETE, ids(list(MessageQuery.ALL).subList(0, 1)), ""));
-        JobStatus second = run(request(DELETE, EVERYTHING, ""));
+        deleteAsReleased(ids(list(MessageQuery.ALL).subList(0, 1)), "OTHER", 72);
+        JobStatus second = deleteAsReleased(EVERYTHING, "OTHER", 72);
 
         JobStatus undo = end(jobs.undo(second.id(), OPERATOR));
 
@@ -167,17 +164,51 @@ class LastingJobsTest extends Incident {
     }
 
     @Test
+    void whatAnEarlierReleaseDeletedIsRestoredOrPurgedBesideTodaysDeletes() throws Exception {
+        sender.put("BOQ", 3, i -> Sender.withSharedId(Sender.text("order " + i)));
+        JobStatus restored = deleteAsReleased(ids(list(MessageQuery.ALL).subList(0, 1)), "ORDERS.TRASH", 2);
+        JobStatus purged = deleteAsReleased(ids(list(MessageQuery.ALL).subList(0, 1)), "ORDERS.TRASH", 2);
+        run(request(DELETE, EVERYTHING, ""));
+
+        assertThat(end(jobs.undo(restored.id(), OPERATOR)).done()).isOne();
+        advance(Duration.ofHours(3));
+
+        await().until(() -> jobs.status(purged.id()).keptUntil().isEmpty());
+        awaitDepth("ORDERS.TRASH", 1);
+        assertThat(bodies("BOQ")).containsExactly("order 0");
+        assertThat(bodies("ORDERS.TRASH")).containsExactly("order 2");
+    }
+
+    /** 0.13.0 did not record that it had undone a delete. */
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void anEarlierReleasesDeleteDoesNotClaimWhatWasDeletedAgain(boolean againAsReleased) throws Exception {
+        sender.put("BOQ", Sender.text("order"));
+        JobStatus first = deleteAsReleased(EVERYTHING, "ORDERS.TRASH", 72);
+        end(jobs.undo(first.id(), OPERATOR));
+        journal.database().transaction(connection -> Sql.update(connection, "update backstop_job set undone_by = ''"));
+        JobStatus second = againAsReleased ? deleteAsReleased(EVERYTHING, "ORDERS.TRASH", 72)
+                : run(request(DELETE, EVERYTHING, ""));
+
+        assertThatThrownBy(() -> jobs.undo(first.id(), OPERATOR)).hasMessageContaining("No message of job");
+        assertThat(end(jobs.undo(second.id(), OPERATOR)).done()).isOne();
+    }
+
+    @Test
     void badTrashSettingsDeleteNothing() throws Exception {
         sender.put("BOQ", Sender.text("order"));
         System.setProperty(TRASH_HOURS, "0");
-        assertThatThrownBy(() -> run(request(DELETE, EVERYTHING, ""))).hasMessageContaining(TRASH_QUEUE);
-        System.setProperty(TRASH_QUEUE, "BOQ");
         assertThatThrownBy(() -> run(request(DELETE, EVERYTHING, ""))).hasMessageContaining(TRASH_HOURS);
         System.clearProperty(TRASH_HOURS);
+        System.setProperty(TRASH_QUEUE, "no name");
+        assertThatThrownBy(() -> run(request(DELETE, EVERYTHING, ""))).hasMessageContaining(TRASH_QUEUE);
+        System.setProperty(TRASH_QUEUE, "ORDERS");
+        assertThatThrownBy(() -> run(request(DELETE, EVERYTHING, ""))).hasMessageContaining("or input queue");
+        System.setProperty(TRASH_QUEUE, "BOQ");
         assertThatThrownBy(() -> run(request(DELETE, EVERYTHING, ""))).hasMessageContaining("must not be a backout");
         System.setProperty(TRASH_QUEUE, "TYPO");
 
-        assertThat(run(request(DELETE, EVERYTHING, "")).note()).contains("2085");
+        assertThatThrownBy(() -> run(request(DELETE, EVERYTHING, ""))).hasMessageContaining("2085");
         assertThat(depth("BOQ")).isOne();
     }
 }

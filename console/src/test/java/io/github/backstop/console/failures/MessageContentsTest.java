@@ -73,7 +73,7 @@ class MessageContentsTest extends Incident {
                 () -> contents.exportQueue(queue, "backstop", out, VIEWER),
                 () -> contents.browseQueue(queue, 10, message -> { }, VIEWER),
                 () -> jobs.start(request(Action.DELETE, EVERYTHING, ""), VIEWER),
-                () -> jobs.editAndResend(id, new byte[0], "", VIEWER)))
+                () -> jobs.editAndResend(id, new byte[0], "", false, VIEWER)))
                 .allSatisfy(call -> assertThatThrownBy(call).isInstanceOf(SecurityException.class));
     }
 
@@ -83,15 +83,17 @@ class MessageContentsTest extends Incident {
         FailedMessage row = list(MessageQuery.ALL).get(0);
         byte[] body = contents.read(row.id(), 0, OPERATOR).content().encode("corrigé");
         assertThat(jobs.isEditEnabled()).isFalse();
-        assertThatThrownBy(() -> jobs.editAndResend(row.id(), body, "", OPERATOR)).hasMessageContaining(EDIT);
+        assertThatThrownBy(() -> jobs.editAndResend(row.id(), body, "", false, OPERATOR)).hasMessageContaining(EDIT);
 
         System.setProperty(EDIT, "true");
         queueManager.mqsc("ALTER QLOCAL(ORDERS) MAXDEPTH(0)");
-        assertThatThrownBy(() -> jobs.editAndResend(row.id(), body, "", OPERATOR)).hasMessageContaining("MQRC_Q_FULL");
+        assertThatThrownBy(() -> jobs.editAndResend(row.id(), body, "", false, OPERATOR))
+                .hasMessageContaining("MQRC_Q_FULL");
         assertThat(bodies("DLQ")).containsExactly("wrong");
+        assertThat(jobs.recent().jobs()).as("a refused edit keeps nothing").isEmpty();
 
         queueManager.mqsc("ALTER QLOCAL(ORDERS) MAXDEPTH(1)");
-        assertThat(jobs.editAndResend(row.id(), body, "", OPERATOR)).isEqualTo("ORDERS");
+        assertThat(jobs.editAndResend(row.id(), body, "", false, OPERATOR).target()).isEqualTo("ORDERS");
         assertThat(depth("DLQ")).isZero();
         assertThat(bodies("ORDERS")).containsExactly("corrigé");
         assertThat(sender.take("ORDERS").getStringProperty("shop")).isEqualTo("north");

@@ -45,6 +45,7 @@ class SmallHeapSearchTest {
                 ALTER CHANNEL(SYSTEM.DEF.SVRCONN) CHLTYPE(SVRCONN) MAXMSGL(104857600)
                 DEFINE QLOCAL(ORDERS) BOTHRESH(1) BOQNAME(BOQ)
                 DEFINE QLOCAL(BOQ) MAXMSGL(104857600)
+                DEFINE QLOCAL(ORDERS.TRASH) MAXMSGL(104857600)
                 """).start(); Sender sender = new Sender(queueManager.port())) {
             for (int megabytes : List.of(99, searchedMegabytes, 0)) {
                 sender.put("BOQ", Sender.text("\u20ac" + "x".repeat(megabytes << 20) + "Adams"));

@@ -26,7 +26,8 @@ import javax.management.ObjectName;
 
 /**
  * What the releases were recorded with, so it must stay as it is. A poison message has stopped LP.ORDERS. LP.REFUNDS
- * and LP.RETURNS share a backout queue, and all three share the dead-letter queue.
+ * and LP.RETURNS share a backout queue, and all three share the dead-letter queue. The trash queues are an upgrade
+ * step since 0.13.0.
  */
 final class Scenario implements AutoCloseable {
 
@@ -36,6 +37,9 @@ final class Scenario implements AutoCloseable {
             DEFINE QLOCAL(RETURNS) BOTHRESH(9) BOQNAME(SHARED)
             DEFINE QLOCAL(BOQ)
             DEFINE QLOCAL(SHARED)
+            DEFINE QLOCAL(ORDERS.TRASH)
+            DEFINE QLOCAL(REFUNDS.TRASH)
+            DEFINE QLOCAL(RETURNS.TRASH)
             DEFINE QLOCAL(OTHER)
             DEFINE QLOCAL(DLQ)
             ALTER QMGR DEADQ(DLQ)

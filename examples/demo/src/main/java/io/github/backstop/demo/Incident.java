@@ -18,6 +18,9 @@ final class Incident implements Story {
             DEFINE QLOCAL(CUSTOMS.BACKOUT)
             DEFINE QLOCAL(STOCK) BOTHRESH(2) BOQNAME(STOCK.BACKOUT)
             DEFINE QLOCAL(STOCK.BACKOUT) MAXDEPTH(5)
+            DEFINE QLOCAL(BOOKINGS.TRASH)
+            DEFINE QLOCAL(CUSTOMS.TRASH)
+            DEFINE QLOCAL(STOCK.TRASH)
             """;
     static final List<String> SUGGESTIONS = List.of(
             "Resend the messages that failed in ShopDatabase.save. The database is back, so they succeed.",

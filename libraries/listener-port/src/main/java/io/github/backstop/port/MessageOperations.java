@@ -140,6 +140,15 @@ public final class MessageOperations {
         }
     }
 
+    /** As the end of {@link #perform} on the input queue, for what a job has done and has journalled. */
+    public void noteHandled(String messageId, String done, String operator) {
+        PortMessage handled = PortMessage.MESSAGE_HANDLED;
+        log.write(handled, port, messageId, oneLine(done), name(operator));
+        history.keep(new HistoryEntry(clock.instant(), handled.id(),
+                handled.text(port, messageId, oneLine(done), name(operator)), messageId, name(operator)));
+        outages.removed(messageId);
+    }
+
     /**
      * Logs and journals what an operator did by other means than this class, with every message id.
      *

@@ -2,6 +2,7 @@
 package io.github.backstop.ra.access;
 
 import com.ibm.mq.MQException;
+import com.ibm.mq.MQMessage;
 import com.ibm.mq.constants.CMQC;
 import io.github.backstop.dlq.Reasons;
 import io.github.backstop.dlq.internal.OperatorQueue;
@@ -12,20 +13,44 @@ import io.github.backstop.formats.Format;
 import io.github.backstop.formats.MessageDescriptorExtension;
 import io.github.backstop.port.internal.environment.ServerProperties;
 import io.github.backstop.ra.access.QueueAccessMXBean.Action;
+import io.github.backstop.ra.access.QueueAccessMXBean.Descriptor;
 import io.github.backstop.ra.access.QueueAccessMXBean.Status;
 import io.github.backstop.ra.access.QueueAccessMXBean.Transfer;
 import io.github.backstop.ra.access.QueueAccessMXBean.TransferResult;
+import io.github.backstop.ra.mq.MqFailure;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /** Carries out an operator's request for one message with the {@link OperatorQueue}. */
 final class Transfers {
     private static final String EDIT_PROPERTY = "backstop.messages.edit";
+    private static final String EDIT = "edit and resend";
+
+    /** Where an edit keeps the original, and as what. */
+    record Keeping(Target queue, Descriptor descriptor) {
+    }
 
     private Transfers() {
     }
 
-    static TransferResult perform(QueueSession session, MessageName name, Transfer transfer) throws MQException {
+    static String trashProblem(QueueSession session, String queue) throws MQException {
+        int reason;
+        try {
+            session.browsing(queue);
+            reason = session.getting(queue).messages().check(Target.local(queue));
+        } catch (MQException e) {
+            if (MqFailure.of(e).kind() == MqFailure.Kind.CONNECTION_LOST) {
+                throw e;
+            }
+            reason = e.getReason();
+        }
+        return reason == CMQC.MQRC_NONE ? "" : Reasons.describe(reason);
+    }
+
+    /** @param descriptor what a move gives the message; empty to leave it unchanged */
+    static TransferResult perform(QueueSession session, MessageName name, Transfer transfer,
+            Optional<Descriptor> descriptor) throws MQException {
         Target target = target(transfer);
         if (!transfer.dryRun() && !session.awaitTurn()) {
             return new TransferResult(Status.CANCELLED, "");
@@ -42,14 +67,14 @@ final class Transfers {
         }
         MoveResult result = switch (transfer.action()) {
             case RESEND -> queue.resend(target);
-            case MOVE -> queue.move(target);
+            case MOVE -> queue.moveChanged(target, copy -> descriptor.ifPresent(fields -> set(copy, fields)));
             case DELETE -> queue.delete();
         };
         return result(result, transfer.action().name().toLowerCase(Locale.ROOT), transfer);
     }
 
-    static TransferResult edit(QueueSession session, MessageName name, Transfer transfer, byte[] body)
-            throws MQException {
+    static TransferResult edit(QueueSession session, MessageName name, Transfer transfer, byte[] body,
+            Optional<Keeping> keeping) throws MQException {
         if (!ServerProperties.ofThisServer().isTrue(EDIT_PROPERTY)) {
             throw new IllegalStateException("Editing is off. Set the system property " + EDIT_PROPERTY + "=true.");
         }
@@ -64,7 +89,25 @@ final class Transfers {
         if (message.get().walk().isDamaged() || isSegment(message.get())) {
             return new TransferResult(Status.REFUSED, "a segment or a message with a damaged header cannot be edited");
         }
-        return result(queue.messages().resendWithBody(target(transfer), body), "edit and resend", transfer);
+        if (keeping.isEmpty()) {
+            return result(queue.messages().resendWithBody(target(transfer), body), EDIT, transfer);
+        }
+        AtomicBoolean targetAccepted = new AtomicBoolean();
+        MoveResult result = queue.messages().resendWithBody(target(transfer), body, keeping.get().queue(), copy -> {
+            targetAccepted.set(true);
+            set(copy, keeping.get().descriptor());
+        });
+        if (result instanceof MoveResult.Refused refusal && targetAccepted.get()) {
+            return new TransferResult(Status.REFUSED,
+                    keeping.get().queue() + ": " + Reasons.describe(refusal.reason()));
+        }
+        return result(result, EDIT, transfer);
+    }
+
+    private static void set(MQMessage message, Descriptor descriptor) {
+        message.report = descriptor.report();
+        message.expiry = descriptor.expiry();
+        message.feedback = descriptor.feedback();
     }
 
     private static boolean isSegment(BrowsedMessage message) {

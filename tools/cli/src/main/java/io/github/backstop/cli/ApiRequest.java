@@ -129,6 +129,9 @@ record ApiRequest(String path, String form, boolean input, boolean streamed) {
         if (!work.equals("export") && parsed.hasMatchedOption(VerbOption.FORMAT.flag())) {
             throw new UsageException("--format applies to queue-work export only");
         }
+        if (!work.equals("delete") && parsed.hasMatchedOption(VerbOption.PERMANENTLY.flag())) {
+            throw new UsageException("--permanently applies to queue-work delete only");
+        }
         if (work.equals("import") && parsed.hasMatchedOption(VerbOption.ID.flag())) {
             throw new UsageException("--id does not apply to queue-work import");
         }

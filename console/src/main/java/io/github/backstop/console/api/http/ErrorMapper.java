@@ -2,6 +2,7 @@
 package io.github.backstop.console.api.http;
 
 import io.github.backstop.console.api.model.Message;
+import io.github.backstop.console.failures.NoTrashException;
 import io.github.backstop.console.log.ConsoleMessage;
 import io.github.backstop.console.privacy.MaskedException;
 import io.github.backstop.console.security.Caller;
@@ -51,7 +52,8 @@ public class ErrorMapper implements ExceptionMapper<RuntimeException> {
         } else if (request.getMethod().equals("POST") && !PortAudit.hasLogged(request)) {
             ConsoleMessage.ACTION_REFUSED.log(caller, what, describe(failure));
         }
-        return answer(status, describe(failure));
+        return Response.fromResponse(answer(status, describe(failure)))
+                .header(ProgressHeaders.NO_TRASH, failure instanceof NoTrashException ? "true" : null).build();
     }
 
     public static String describe(RuntimeException failure) {

@@ -29,6 +29,8 @@ public final class ProgressHeaders {
     /** A sentence for the user, URL-encoded. */
     public static final String NOTICE = "X-Backstop-Notice";
     public static final String JOB = "X-Backstop-Job";
+    /** On a refusal that {@code permanently=true} would overcome. */
+    static final String NO_TRASH = "X-Backstop-No-Trash";
     /** {@code passed} or {@code failed}. */
     private static final String CHECK = "X-Backstop-Check";
     /** Lets the command say that the console is of another release than itself. */

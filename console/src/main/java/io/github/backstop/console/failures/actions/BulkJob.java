@@ -13,6 +13,7 @@ import io.github.backstop.fleet.internal.queues.Action;
 import io.github.backstop.fleet.internal.queues.PortRoute;
 import io.github.backstop.fleet.internal.queues.QueueSession;
 import io.github.backstop.fleet.internal.queues.SessionGroup;
+import io.github.backstop.fleet.internal.queues.Transfer;
 import io.github.backstop.fleet.internal.queues.TransferResult;
 import java.time.Duration;
 import java.util.HashMap;
@@ -43,6 +44,7 @@ final class BulkJob implements Runnable {
     private final SessionGroup sessions;
     private final CompletableFuture<Void> halted = new CompletableFuture<>();
     private final CompletableFuture<Void> suspended = new CompletableFuture<>();
+    private final CompletableFuture<Void> ended = new CompletableFuture<>();
     private final Map<List<String>, PortRoute> routes = new HashMap<>();
     private final Map<List<String>, ResendFollower> followers = new HashMap<>();
     private final RedriveReport report;
@@ -81,6 +83,10 @@ final class BulkJob implements Runnable {
 
     JobLog log() {
         return log;
+    }
+
+    boolean awaitEnd(Duration timeout) {
+        return Indexer.await(ended, timeout);
     }
 
     void cancel() {
@@ -125,6 +131,7 @@ final class BulkJob implements Runnable {
             // Whoever has the job next goes on from the last checkpoint.
         } finally {
             followers.clear();
+            ended.complete(null);
         }
     }
 
@@ -155,10 +162,17 @@ final class BulkJob implements Runnable {
             if (halted.isDone()) {
                 return JobState.CANCELLED;
             }
+            if (keepsMessages()) {
+                batch = TrashMark.describe(batch, this::session);
+            }
             save(batch);
             state = process(batch);
         }
         return state;
+    }
+
+    private boolean keepsMessages() {
+        return !job.keep().isZero();
     }
 
     private JobState process(List<JobItem> batch) {
@@ -217,7 +231,7 @@ final class BulkJob implements Runnable {
     private boolean transfer(JobItem item, QueueSession session) {
         TransferResult result;
         try {
-            result = session.transfer(item.transfer(job.action(), job.dryRun(), progress.operator()));
+            result = send(item, session);
         } catch (PortRefusedException e) {
             progress.inDoubt(item);
             throw new PortRefusedException("Queue " + item.source() + ", message " + item.name() + ": "
@@ -233,6 +247,7 @@ final class BulkJob implements Runnable {
                 }
                 if (!job.dryRun()) {
                     removeFromIndex(item);
+                    tellPort(item, session);
                 }
             }
             case GONE -> {
@@ -247,6 +262,30 @@ final class BulkJob implements Runnable {
             }
         }
         return true;
+    }
+
+    private TransferResult send(JobItem item, QueueSession session) {
+        Transfer transfer = item.transfer(job.action(), job.dryRun(), progress.operator());
+        if (job.action() == Action.UNDO && item.descriptor().isPresent()) {
+            return session.trash().moveAs(transfer, item.descriptor().get());
+        } else if (!keepsMessages() || item.target().isEmpty()) { // 0.13.0 had no target behind a wrapped adapter
+            return session.transfer(transfer);
+        }
+        return item.descriptor().isPresent() ? session.trash().moveAs(transfer, TrashMark.of(job.id(), item))
+                : new TransferResult(TransferResult.Status.GONE, "");
+    }
+
+    /** The port may wait at this message, and its page says what has become of the one that stopped it. */
+    private void tellPort(JobItem item, QueueSession session) {
+        if (job.total() > 1) {
+            return;
+        }
+        String input = route(item).input();
+        if (job.action() == Action.DELETE && item.source().equals(input)) {
+            session.noteHandled(item.messageId(), "was deleted from queue " + input, progress.operator());
+        } else if (job.action() == Action.UNDO && item.target().equals(input)) {
+            session.noteHandled(item.messageId(), "was brought back to the end of queue " + input, progress.operator());
+        }
     }
 
     private void removeFromIndex(JobItem item) {

@@ -10,7 +10,8 @@ import java.util.Map;
  *
  * @param revision grows with each checkpoint of one run
  * @param outcomes by item number
+ * @param described the coming items whose descriptors a delete has read; once they are moved, only the job has these
  */
 record Checkpoint(long revision, JobPosition position, Map<Integer, JobItem.Outcome> outcomes,
-        List<OperatorAction> audit, List<OperatorAction> announced) {
+        List<OperatorAction> audit, List<OperatorAction> announced, List<JobItem> described) {
 }

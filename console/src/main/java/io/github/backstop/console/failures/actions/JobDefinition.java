@@ -56,6 +56,16 @@ record JobDefinition(String id, Action action, boolean dryRun, String operator, 
                 List.copyOf(ports), List.copyOf(actors), now.truncatedTo(ChronoUnit.MICROS));
     }
 
+    /** Returns the same job, for those who have a role on these ports. An empty name stands for all. */
+    JobDefinition ofPorts(List<String> names) {
+        return new JobDefinition(id, action, dryRun, operator, perSecond, keep, total, targets, names, actors, started);
+    }
+
+    JobDefinition keeping(Duration period) {
+        return new JobDefinition(id, action, dryRun, operator, perSecond, period, total, targets, ports, actors,
+                started);
+    }
+
     /** The dead letters may be any application's, so the job counts as one of no known port too. */
     static JobDefinition ofRedrive(String port, double perSecond, String operator, List<JobItem> items, Instant now) {
         JobDefinition all = ofAll(Action.REDRIVE, operator, items, now);
@@ -75,11 +85,22 @@ record JobDefinition(String id, Action action, boolean dryRun, String operator, 
         return action.name().toLowerCase(Locale.ROOT) + (dryRun ? " (dry run)" : "");
     }
 
+    /** Returns the job as an audit line names it: "a move". */
+    String withArticle() {
+        return (action == Action.UNDO ? "an " : "a ") + name();
+    }
+
     JobStatus status(JobPosition at, String server, boolean stored) {
+        return status(at, server, stored, "", false);
+    }
+
+    /** @param undone whether the job {@code undoneBy} is under way, or has brought every message back */
+    JobStatus status(JobPosition at, String server, boolean stored, String undoneBy, boolean undone) {
         boolean unfinished = at.state() != JobState.RUNNING && at.done() + at.gone() + at.refused() < total;
         return new JobStatus(id, action, dryRun, operator, at.state(), total, at.done(), at.gone(), at.refused(),
                 targets, at.note(), started, at.ended(), at.processed(), at.failedAgain(),
                 isResend() ? at.done() - at.processed() - at.failedAgain() : 0, server, ports,
-                stored && (unfinished || at.state() == JobState.INTERRUPTED), at.keptUntil());
+                stored && (unfinished || at.state() == JobState.INTERRUPTED),
+                at.keptUntil().filter(until -> action == Action.DELETE && !undone), at.keptUntil(), undoneBy);
     }
 }

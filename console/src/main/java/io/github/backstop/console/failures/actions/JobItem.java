@@ -4,7 +4,9 @@ package io.github.backstop.console.failures.actions;
 import io.github.backstop.console.deadletters.RedriveSelection;
 import io.github.backstop.fleet.internal.journal.MessageKey;
 import io.github.backstop.fleet.internal.queues.Action;
+import io.github.backstop.fleet.internal.queues.Descriptor;
 import io.github.backstop.fleet.internal.queues.Transfer;
+import java.util.Optional;
 
 /**
  * One message of a job, with all that a server needs to act on it.
@@ -17,9 +19,18 @@ import io.github.backstop.fleet.internal.queues.Transfer;
  * @param target  for a delete, the trash queue or empty
  * @param refusal why it must stay; usually empty
  * @param seen    for a redrive, the messages that it has looked at once this one is handled
+ * @param descriptor what the message had before it went to the trash. Empty until a delete reaches it, and for a
+ *                message that a release up to 0.13.0 put there unchanged.
  */
 record JobItem(int number, String name, String messageId, String fingerprint, String port, String actor,
-        String queueKey, String queue, String source, String target, String refusal, int seen) {
+        String queueKey, String queue, String source, String target, String refusal, int seen,
+        Optional<Descriptor> descriptor) {
+
+    JobItem(int number, String name, String messageId, String fingerprint, String port, String actor, String queueKey,
+            String queue, String source, String target, String refusal, int seen) {
+        this(number, name, messageId, fingerprint, port, actor, queueKey, queue, source, target, refusal, seen,
+                Optional.empty());
+    }
 
     /** What became of an item. The last two follow DONE in a resend. */
     enum Outcome { DONE, GONE, REFUSED, PROCESSED, FAILED_AGAIN }
@@ -48,6 +59,26 @@ record JobItem(int number, String name, String messageId, String fingerprint, St
         return name.isEmpty();
     }
 
+    JobItem described(Descriptor found) {
+        return new JobItem(number, name, messageId, fingerprint, port, actor, queueKey, queue, source, target, refusal,
+                seen, Optional.of(found));
+    }
+
+    JobItem numbered(int place) {
+        return new JobItem(place, name, messageId, fingerprint, port, actor, queueKey, queue, source, target, refusal,
+                seen, descriptor);
+    }
+
+    /**
+     * Returns the item that takes this one's message off the trash queue.
+     *
+     * @param to empty for a purge
+     */
+    JobItem offTrash(String trashKey, String nameThere, String to, String whyNot) {
+        return new JobItem(number, nameThere, messageId, fingerprint, port, actor, trashKey, target, target, to, whyNot,
+                0, descriptor);
+    }
+
     MessageKey key() {
         return new MessageKey(messageId, fingerprint);
     }
@@ -55,7 +86,8 @@ record JobItem(int number, String name, String messageId, String fingerprint, St
     Transfer transfer(Action action, boolean dryRun, String operator) {
         return Transfer.of(switch (action) {
             case DELETE -> target.isEmpty() ? action : Action.MOVE;
-            case REDRIVE -> Action.RESEND;
+            case REDRIVE, EDIT -> Action.RESEND;
+            case UNDO -> Action.MOVE;
             case RESEND, MOVE -> action;
         }, source, name, target, dryRun, operator);
     }
@@ -65,6 +97,8 @@ record JobItem(int number, String name, String messageId, String fingerprint, St
             case RESEND -> "resent from " + queue + " to " + target;
             case REDRIVE -> "redriven from " + queue;
             case MOVE -> "moved from " + queue + " to " + target;
+            case UNDO -> "brought back from " + queue + " to " + target;
+            case EDIT -> "edited, and the original kept on " + target;
             case DELETE -> "deleted from " + queue + (target.isEmpty() ? "" : ", and kept on " + target);
         };
     }

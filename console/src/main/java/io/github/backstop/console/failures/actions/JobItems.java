@@ -2,16 +2,20 @@
 package io.github.backstop.console.failures.actions;
 
 import io.github.backstop.fleet.internal.journal.Sql;
+import io.github.backstop.fleet.internal.queues.Descriptor;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The table of the jobs' messages. */
 final class JobItems {
     private static final int ROWS_PER_BATCH = 1000;
     private static final String OF_JOB = "select * from backstop_job_item where job = ? and ";
+    private static final String UNMARKED = "target <> '' and descriptor = '' ";
 
     private JobItems() {
     }
@@ -19,11 +23,13 @@ final class JobItems {
     static void insert(Connection connection, String job, List<JobItem> items) throws SQLException {
         for (int from = 0; from < items.size(); from += ROWS_PER_BATCH) {
             Sql.batch(connection, "insert into backstop_job_item (job, item, name, message_id, fingerprint, port, "
-                    + "actor, queue_key, queue, source, target, refusal, seen) values (" + Sql.placeholders(13) + ")",
+                    + "actor, queue_key, queue, source, target, refusal, seen, descriptor) values ("
+                    + Sql.placeholders(14) + ")",
                     items.subList(from, Math.min(from + ROWS_PER_BATCH, items.size())).stream()
                             .map(item -> new Object[] {job, item.number(), item.name(), item.messageId(),
                                 item.fingerprint(), item.port(), item.actor(), item.queueKey(), item.queue(),
-                                item.source(), item.target(), item.refusal(), item.seen()}).toList());
+                                item.source(), item.target(), item.refusal(), item.seen(), descriptor(item)})
+                            .toList());
         }
     }
 
@@ -36,16 +42,27 @@ final class JobItems {
         return Sql.query(connection, OF_JOB + "outcome = 'DONE' order by job, item limit " + most, JobItems::read, job);
     }
 
-    /** Returns the items that a delete was to put on a trash queue, whatever it has recorded of them. */
-    static List<JobItem> meantForTrash(Connection connection, String job) throws SQLException {
-        return Sql.query(connection, OF_JOB + "target <> '' order by job, item", JobItems::read, job);
+    /** Returns the items whose messages have a {@link TrashMark} if they have reached the trash queue. */
+    static List<JobItem> marked(Connection connection, String job) throws SQLException {
+        return Sql.query(connection, OF_JOB + "descriptor <> '' order by job, item", JobItems::read, job);
     }
 
-    /** Returns the items that a delete has, or may have, put on a trash queue. */
+    /** Returns the other items that a delete was to put on a trash queue, whatever it has recorded of them. */
+    static List<JobItem> meantForTrash(Connection connection, String job) throws SQLException {
+        return Sql.query(connection, OF_JOB + UNMARKED + "order by job, item", JobItems::read, job);
+    }
+
+    /** Returns the items that a delete has, or may have, put on a trash queue without a mark. */
     static List<JobItem> trashed(Connection connection, String job) throws SQLException {
-        return Sql.query(connection, OF_JOB + "target <> '' and outcome in ('', 'DONE') "
+        return Sql.query(connection, OF_JOB + UNMARKED + "and outcome in ('', 'DONE') "
                 + "and item < (select announced_until from backstop_job where id = ?) order by job, item",
                 JobItems::read, job, job);
+    }
+
+    static boolean areKeptOn(Connection connection, String queue) throws SQLException {
+        return !Sql.query(connection, "select 1 from backstop_job j where kept_until is not null and exists (select 1 "
+                + "from backstop_job_item i where i.job = j.id and i.target = ?) limit 1", row -> true,
+                queue).isEmpty();
     }
 
     static void record(Connection connection, String job, Map<Integer, JobItem.Outcome> outcomes)
@@ -54,10 +71,27 @@ final class JobItems {
                 .stream().map(item -> new Object[] {item.getValue().name(), job, item.getKey()}).toList());
     }
 
+    static void describe(Connection connection, String job, List<JobItem> items) throws SQLException {
+        Sql.batch(connection, "update backstop_job_item set descriptor = ? where job = ? and item = ?",
+                items.stream().map(item -> new Object[] {descriptor(item), job, item.number()}).toList());
+    }
+
+    private static String descriptor(JobItem item) {
+        return item.descriptor().map(had -> had.report() + " " + had.expiry() + " " + had.feedback()).orElse("");
+    }
+
+    private static Optional<Descriptor> descriptor(String column) {
+        if (column.isEmpty()) {
+            return Optional.empty();
+        }
+        int[] fields = Stream.of(column.split(" ", -1)).mapToInt(Integer::parseInt).toArray();
+        return Optional.of(new Descriptor(fields[0], fields[1], fields[2]));
+    }
+
     private static JobItem read(ResultSet row) throws SQLException {
         return new JobItem(row.getInt("item"), row.getString("name"), row.getString("message_id"),
                 row.getString("fingerprint"), row.getString("port"), row.getString("actor"), row.getString("queue_key"),
                 row.getString("queue"), row.getString("source"), row.getString("target"), row.getString("refusal"),
-                row.getInt("seen"));
+                row.getInt("seen"), descriptor(row.getString("descriptor")));
     }
 }

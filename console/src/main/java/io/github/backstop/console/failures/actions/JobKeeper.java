@@ -94,25 +94,33 @@ final class JobKeeper implements AutoCloseable {
             return;
         }
         nextHousekeeping = now.plus(HOUSEKEEPING);
-        List<StoredJobs.Job> kept = stored.kept();
-        for (int i = 0; i < kept.size(); i++) {
-            StoredJobs.Job job = kept.get(i);
-            if (job.position().keptUntil().orElseThrow().isBefore(now) && job.position().state() != JobState.RUNNING
-                    && canRun(job)) {
-                purge(job, kept.subList(i + 1, kept.size()), now);
+        for (StoredJobs.Job job : stored.kept()) {
+            if (timer.isShutdown()) {
+                return;
+            } else if (job.position().keptUntil().orElseThrow().isBefore(now)
+                    && job.position().state() != JobState.RUNNING && !isBeingUndone(job)
+                    && local.missingPorts(job.definition()).isEmpty()) {
+                purge(job, now);
             }
         }
         stored.prune(now);
     }
 
-    private void purge(StoredJobs.Job expired, List<StoredJobs.Job> later, Instant now) {
+    private boolean isBeingUndone(StoredJobs.Job job) {
+        return job.undone()
+                && stored.find(job.undoneBy()).filter(undo -> undo.position().ended().isEmpty()).isPresent();
+    }
+
+    /** Waits for each purge, because every single delete has one, and they must not take the operators' places. */
+    private void purge(StoredJobs.Job expired, Instant now) {
         try {
-            List<JobItem> items = trash.toPurge(expired.id(), later.stream().map(StoredJobs.Job::id).toList());
-            JobDefinition job = JobDefinition.ofAll(Action.DELETE, OPERATOR, items, now);
+            List<JobItem> items = trash.toPurge(expired);
+            JobDefinition job = JobDefinition.ofAll(Action.DELETE, OPERATOR, items, now)
+                    .ofPorts(expired.definition().ports());
             JobPosition start = JobPosition.start(job, items);
             database.transaction(connection -> stored.stopKeeping(connection, expired) && !items.isEmpty()
                     ? Optional.of(stored.create(connection, job, start, items)) : Optional.<StoredJobLog>empty())
-                    .ifPresent(log -> local.start(job, start, log));
+                    .ifPresent(log -> local.startAndAwait(job, start, log));
         } catch (PortRefusedException e) {
             JobMessage.TRASH_NOT_EMPTIED.log(expired.id(), e.getMessage());
         }

@@ -155,7 +155,8 @@ final class JobProgress {
         Checkpoint checkpoint = new Checkpoint(++revision, new JobPosition(state, done, gone, refused, processed,
                 failedAgain, ((leftOut + ' ' + note).strip() + ' ' + refusal).strip(), lastRefusal, ended,
                 keeps ? Optional.of(now.plus(job.keep())) : Optional.empty(), next, announcedUntil, seen),
-                Map.copyOf(outcomes), actions(audit), actions(announced));
+                Map.copyOf(outcomes), actions(audit), actions(announced),
+                coming.stream().filter(item -> keeps && item.descriptor().isPresent()).toList());
         outcomes.clear();
         audit.clear();
         return checkpoint;

@@ -5,7 +5,6 @@ import io.github.backstop.console.failures.FailedMessage;
 import io.github.backstop.console.failures.JobRequest;
 import io.github.backstop.console.failures.index.IndexedMessage;
 import io.github.backstop.console.failures.index.TrackedQueue;
-import io.github.backstop.fleet.internal.jmx.PortRefusedException;
 import io.github.backstop.fleet.internal.queues.Action;
 import io.github.backstop.fleet.internal.queues.FailureQueue;
 import io.github.backstop.fleet.internal.queues.PortQueues;
@@ -94,15 +93,12 @@ record JobStep(JobRequest request, FailedMessage message, List<Source> possible,
     }
 
     /**
-     * @param trash       where a delete keeps the message; empty for nowhere. A wrapped adapter cannot move it there.
+     * @param trash       where a delete keeps the message; empty for nowhere
      * @param furtherCopy whether the job sends another copy of it to the operator's choice
      */
     JobItem item(int number, String fingerprint, String trash, boolean furtherCopy) {
-        if (queue.hasName(trash)) {
-            throw new PortRefusedException("The trash queue " + trash + " must not be a backout or dead-letter queue.");
-        }
         return new JobItem(number, message.id(), message.messageId(), fingerprint, message.port(), actor.port(),
-                queue.key(), queue.name(), queue.nameFor(actor), trash.isEmpty() || queue.isWrapped() ? target : trash,
+                queue.key(), queue.name(), queue.nameFor(actor), trash.isEmpty() ? target : trash,
                 refusal().orElse(!furtherCopy ? "" : "another copy of it goes to " + actor.port()
                         + "; resend this one separately, to its own origin"), 0);
     }

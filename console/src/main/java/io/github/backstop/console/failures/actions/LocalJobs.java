@@ -4,6 +4,7 @@ package io.github.backstop.console.failures.actions;
 import io.github.backstop.console.failures.JobStatus;
 import io.github.backstop.fleet.internal.jmx.PortRefusedException;
 import io.github.backstop.port.internal.log.Counted;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -15,6 +16,7 @@ final class LocalJobs {
     static final int MAX_LISTED = 50;
 
     private static final int MAX_RUNNING = 4;
+    private static final Duration PATIENCE = Duration.ofSeconds(20);
 
     private final JobContext context;
     private final Executor threads;
@@ -43,9 +45,24 @@ final class LocalJobs {
     }
 
     JobStatus start(JobDefinition job, JobPosition start, JobLog log) {
-        String opening = "started a " + job.name() + " of " + Counted.messages(job.total())
+        return run(firstRun(job, start, log));
+    }
+
+    /** Returns when the job has ended, or has come no further for a while. */
+    JobStatus startAndAwait(JobDefinition job, JobPosition start, JobLog log) {
+        BulkJob run = firstRun(job, start, log);
+        run(run);
+        JobPosition before;
+        do {
+            before = run.position();
+        } while (!run.awaitEnd(PATIENCE) && run.position().next() > before.next());
+        return run.status();
+    }
+
+    private BulkJob firstRun(JobDefinition job, JobPosition start, JobLog log) {
+        String opening = "started " + job.withArticle() + " of " + Counted.messages(job.total())
                 + (start.note().isEmpty() ? "" : ". " + start.note());
-        return run(new BulkJob(job, start, job.operator(), opening, log, context));
+        return new BulkJob(job, start, job.operator(), opening, log, context);
     }
 
     /** @param opening the first line of this run's audit */

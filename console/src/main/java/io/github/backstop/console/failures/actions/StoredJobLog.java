@@ -65,14 +65,23 @@ final class StoredJobLog implements JobLog {
         database.audit(connection, checkpoint.audit());
         Long mark = checkpoint.announced().isEmpty() ? null : database.announce(connection, checkpoint.announced());
         JobItems.record(connection, job, checkpoint.outcomes());
-        JobPosition at = checkpoint.position();
+        JobItems.describe(connection, job, checkpoint.described());
+        place(connection, checkpoint.position(), mark, checkpoint.revision());
+    }
+
+    /** Records the position of a job that no run works on. */
+    void place(Connection connection, JobPosition at) throws SQLException {
+        place(connection, at, null, 0);
+    }
+
+    private void place(Connection connection, JobPosition at, Long mark, long revision) throws SQLException {
         Sql.update(connection, "update backstop_job set state = ?, done = ?, gone = ?, refused = ?, processed = ?, "
                 + "failed_again = ?, note = ?, ended_at = ?, kept_until = ?, next_item = ?, announced_until = ?, "
                 + "last_refusal = ?, seen = ?, audit_mark = ?, revision = ?, renewed_at = current_timestamp "
                 + "where id = ?",
                 at.state().name(), at.done(), at.gone(), at.refused(), at.processed(), at.failedAgain(), at.note(),
                 at.ended().orElse(null), at.keptUntil().orElse(null), at.next(), at.announcedUntil(),
-                at.lastRefusal(), at.seen(), mark, checkpoint.revision(), job);
+                at.lastRefusal(), at.seen(), mark, revision, job);
     }
 
     /** Keeps the lease, and returns whether the run is to go on. */

@@ -30,19 +30,23 @@ final class StoredJobs {
     private static final Duration ABANDONED = LEASE.plusSeconds(5);
     private static final String EXPIRED = "(state = 'RUNNING' and renewed_at <= " + Sql.ago(LEASE) + ")";
     private static final String SELECT = "select j.*, " + EXPIRED + " as expired, renewed_at <= " + Sql.ago(ABANDONED)
-            + " as abandoned from backstop_job j ";
+            + " as abandoned, exists (select 1 from backstop_job u where u.id = j.undone_by "
+            + "and (u.state = 'RUNNING' or u.done = u.total)) as undone from backstop_job j ";
     /** Ends each element of a list in a column. No queue or port has it in its name. */
     private static final String END = "\u001f";
 
-    /** @param operator who started or last resumed it */
+    /**
+     * @param operator who started or last resumed it
+     * @param undone   whether the job {@code undoneBy} is under way, or has brought every message back
+     */
     record Job(JobDefinition definition, JobPosition position, String operator, String server, Instant renewed,
-            boolean expired, boolean cancelled) {
+            boolean expired, boolean cancelled, String undoneBy, boolean undone) {
         String id() {
             return definition.id();
         }
 
         JobStatus status() {
-            return definition.status(position, server, true);
+            return definition.status(position, server, true, undoneBy, undone);
         }
     }
 
@@ -76,14 +80,31 @@ final class StoredJobs {
         if (!isOnlyRedrive(connection, job)) { // after the items, so that the lock is held briefly
             throw new PortRefusedException(RedriveMessage.UNDER_WAY);
         }
-        Sql.update(connection, "insert into backstop_job (id, action, dry_run, operator_name, acting_operator, "
-                + "per_second, keep_seconds, total, gone, targets, ports, actors, started_at, owner, server, seen) "
-                + "values (" + Sql.placeholders(16) + ")", job.id(), job.action().name(), job.dryRun(), job.operator(),
+        boolean asMove = job.action() == Action.UNDO || job.action() == Action.EDIT;
+        Sql.update(connection, "insert into backstop_job (id, action, exact_action, dry_run, operator_name, "
+                + "acting_operator, per_second, keep_seconds, total, gone, targets, ports, actors, started_at, owner, "
+                + "server, seen) values (" + Sql.placeholders(17) + ")", job.id(),
+                (asMove ? Action.MOVE : job.action()).name(), asMove ? job.action().name() : "", job.dryRun(),
+                job.operator(),
                 job.operator(), job.perSecond(), job.keep().toSeconds(), job.total(), start.gone(),
                 join(job.targets().entrySet().stream().map(target -> target.getValue() + " " + target.getKey())),
                 join(job.ports().stream()), join(job.actors().stream()), job.started(), owner, database.serverName(),
                 start.seen());
         return new StoredJobLog(database, job.id(), owner, false);
+    }
+
+    /** Returns empty if another request has started an undo since the delete was read. */
+    Optional<StoredJobLog> createUndo(Job delete, JobDefinition undo, JobPosition start, List<JobItem> items) {
+        return database.transaction(connection -> delete.undone() || Sql.update(connection,
+                "update backstop_job set undone_by = ? where id = ? and undone_by = ?", undo.id(), delete.id(),
+                delete.undoneBy()) == 0 ? Optional.empty()
+                : Optional.of(create(connection, undo, start, items)));
+    }
+
+    /** Removes a job that has done nothing. */
+    void remove(String id) {
+        database.transaction(connection -> Sql.update(connection, "delete from backstop_job_item where job = ?", id)
+                + Sql.update(connection, "delete from backstop_job where id = ?", id));
     }
 
     /** The answer holds until the transaction ends, because other servers wait here. True for any other action. */
@@ -119,7 +140,7 @@ final class StoredJobs {
         return select("where state = 'RUNNING'");
     }
 
-    /** Returns the deletes whose messages are on a trash queue. */
+    /** Returns the deletes and edits whose messages are on a trash queue. */
     List<Job> kept() {
         return select("where kept_until is not null order by kept_until");
     }
@@ -141,7 +162,8 @@ final class StoredJobs {
 
     /** Returns empty if the job runs or is done. */
     Optional<Claim> resume(JobDefinition job, String operator) {
-        return claim(job, "state = 'RUNNING', ended_at = null, cancelled = false, acting_operator = ?, ",
+        return claim(job, "state = 'RUNNING', ended_at = null, cancelled = false, undone_by = '', "
+                + "acting_operator = ?, ",
                 "(state not in ('RUNNING', 'DONE') or " + EXPIRED + ")", operator);
     }
 
@@ -189,8 +211,9 @@ final class StoredJobs {
         Map<String, Integer> targets = new TreeMap<>();
         split(row.getString("targets")).stream().map(target -> target.split(" ", 2))
                 .forEach(target -> targets.put(target[1], Integer.valueOf(target[0])));
+        String exact = row.getString("exact_action");
         JobDefinition definition = new JobDefinition(row.getString("id"),
-                Action.valueOf(row.getString("action")), row.getBoolean("dry_run"),
+                Action.valueOf(exact.isEmpty() ? row.getString("action") : exact), row.getBoolean("dry_run"),
                 row.getString("operator_name"), row.getDouble("per_second"),
                 Duration.ofSeconds(row.getLong("keep_seconds")), row.getInt("total"), targets,
                 split(row.getString("ports")), split(row.getString("actors")),
@@ -204,7 +227,8 @@ final class StoredJobs {
                 Sql.instant(row, "ended_at"), Sql.instant(row, "kept_until"), row.getInt("next_item"),
                 row.getInt("announced_until"), row.getInt("seen"));
         return new Job(definition, position, row.getString("acting_operator"), row.getString("server"),
-                Sql.instant(row, "renewed_at").orElseThrow(), expired, row.getBoolean("cancelled"));
+                Sql.instant(row, "renewed_at").orElseThrow(), expired, row.getBoolean("cancelled"),
+                row.getString("undone_by"), row.getBoolean("undone"));
     }
 
     private static String join(Stream<String> elements) {

@@ -1,157 +1,97 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.console.failures.actions;
 
-import io.github.backstop.console.failures.actions.TrashedMessage.Identity;
-import io.github.backstop.fleet.internal.jmx.PortRefusedException;
 import io.github.backstop.fleet.internal.journal.SharedDatabase;
-import io.github.backstop.fleet.internal.queues.ContentFilter;
+import io.github.backstop.fleet.internal.queues.Described;
 import io.github.backstop.fleet.internal.queues.FailureQueue;
 import io.github.backstop.fleet.internal.queues.PortDirectory;
 import io.github.backstop.fleet.internal.queues.PortRoute;
-import io.github.backstop.fleet.internal.queues.QueueSession;
-import io.github.backstop.fleet.internal.queues.ScannedMessage;
 import io.github.backstop.fleet.internal.queues.SessionGroup;
-import io.github.backstop.port.internal.environment.ServerProperties;
-import java.time.Duration;
-import java.util.ArrayDeque;
+import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Deque;
-import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
-import java.util.function.UnaryOperator;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
+import java.util.stream.IntStream;
 
-/** The queue on which an administrator has deleted messages kept for a time. Settings are read at each use. */
+/** Finds the messages that a job has put on trash queues, and no others. */
 final class Trash {
-    private static final String QUEUE = "backstop.messages.trashQueue";
-    private static final String HOURS = "backstop.messages.trashHours";
-    private static final String DEFAULT_HOURS = "72";
-    private static final String TWIN = "the trash queue has another message over 4 KB with its id and put time";
-    private static final String NO_RECORD = "it is on the trash queue, but the job's record does not prove that it "
-            + "deleted this message";
-    private static final String BY_HAND = "; look at it, and bring it back with queue-work move";
-
-    record Settings(String queue, Duration keep) {
-    }
-
     private final PortDirectory ports;
     private final SharedDatabase database;
+    private final StoredJobs stored;
+    private final UnmarkedTrash unmarked;
 
     Trash(PortDirectory ports, SharedDatabase database) {
         this.ports = ports;
         this.database = database;
+        stored = new StoredJobs(database);
+        unmarked = new UnmarkedTrash(ports, database);
     }
 
-    /** Refuses invalid settings: a delete that was meant to be undoable must not become final. */
-    static Optional<Settings> settings() {
-        String queue = ServerProperties.ofThisServer().get(QUEUE).orElse(null);
-        if (queue == null && ServerProperties.ofThisServer().get(HOURS).isEmpty()) {
-            return Optional.empty();
+    /** Returns the items of the job that brings them back. */
+    List<JobItem> toRestore(StoredJobs.Job job) {
+        List<JobItem> items = marked(job.id(), JobItem::source);
+        if (!unmarked.trashed(job.id()).isEmpty()) {
+            items.addAll(unmarked.toRestore(job.id(), others(job, any -> true),
+                    others(job, other -> other.definition().started().isAfter(job.definition().started()))));
         }
-        String hours = ServerProperties.ofThisServer().get(HOURS).orElse(DEFAULT_HOURS).strip();
-        if (queue == null || !queue.strip().matches("[\\w./%]{1,48}")) {
-            throw new PortRefusedException("The system property " + QUEUE + " must be a queue name, but is "
-                    + (queue == null ? "missing." : "'" + queue + "'."));
-        } else if (!hours.matches("[1-9]\\d{0,3}")) {
-            throw new PortRefusedException("The system property " + HOURS + " must be a number from 1 to 9999, but is '"
-                    + hours + "'.");
+        return numbered(items);
+    }
+
+    /** Returns the items of their final delete. */
+    List<JobItem> toPurge(StoredJobs.Job job) {
+        List<JobItem> items = marked(job.id(), item -> "");
+        if (!unmarked.trashed(job.id()).isEmpty()) {
+            items.addAll(unmarked.toPurge(job.id(), others(job, other -> keptUntil(other).isAfter(keptUntil(job)))));
         }
-        return Optional.of(new Settings(queue.strip(), Duration.ofHours(Integer.parseInt(hours))));
+        return numbered(items);
     }
 
-    /**
-     * Returns the items of a move that brings a delete's messages back. A message that only may be one of them gets a
-     * refused item, so that the undo names it and leaves it alone.
-     *
-     * @param otherJobs the other deletes whose messages are kept
-     */
-    List<JobItem> toRestore(String job, List<String> otherJobs) {
-        List<JobItem> planned = database.transaction(connection -> JobItems.meantForTrash(connection, job));
-        List<TrashedMessage> kept = withIdsOf(planned);
-        Map<TrashedMessage, JobItem> found = match(kept, trashed(job), UnaryOperator.identity());
-        Set<Identity> withTwin = kept.stream().filter(message -> message.isLong() && !found.containsKey(message))
-                .map(TrashedMessage::key).collect(Collectors.toSet());
-        List<JobItem> items = new ArrayList<>();
-        found.forEach((message, item) -> items.add(message.item(items.size(), item, item.source(),
-                withTwin.contains(message.key()) ? TWIN + BY_HAND : "")));
-        doubtful(planned, kept, found, otherJobs).forEach((message, item) ->
-                items.add(message.item(items.size(), item, item.source(), NO_RECORD + BY_HAND)));
-        return items;
+    private static Instant keptUntil(StoredJobs.Job job) {
+        return job.position().keptUntil().orElseThrow();
     }
 
-    /** Pairs the planned items that were not found with the messages that may be theirs, and are no other job's. */
-    private Map<TrashedMessage, JobItem> doubtful(List<JobItem> planned, List<TrashedMessage> kept,
-            Map<TrashedMessage, JobItem> found, List<String> otherJobs) {
-        Set<JobItem> restored = Set.copyOf(found.values());
-        List<JobItem> unexplained = planned.stream().filter(item -> !restored.contains(item)).toList();
-        Set<Identity> bodies = unexplained.stream().map(Identity::of).map(Identity::idAndBody)
-                .collect(Collectors.toSet());
-        List<TrashedMessage> doubtful = new ArrayList<>(kept.stream().filter(message -> !found.containsKey(message))
-                .filter(message -> message.isLong() || bodies.contains(message.key().idAndBody())).toList());
-        if (!doubtful.isEmpty()) {
-            Set<Identity> ofOthers = keysOf(otherJobs);
-            doubtful.removeIf(message -> ofOthers.contains(message.key()));
+    private List<String> others(StoredJobs.Job job, Predicate<StoredJobs.Job> wanted) {
+        return stored.kept().stream().filter(wanted).map(StoredJobs.Job::id).filter(id -> !id.equals(job.id()))
+                .toList();
+    }
+
+    private static List<JobItem> numbered(List<JobItem> items) {
+        return IntStream.range(0, items.size()).mapToObj(number -> items.get(number).numbered(number)).toList();
+    }
+
+    /** Asks for each MsgId, so other jobs' messages cost nothing. The mark decides, whatever the job has recorded. */
+    private List<JobItem> marked(String job, Function<JobItem, String> target) {
+        Map<List<String>, List<JobItem>> byQueue = database.transaction(connection -> JobItems.marked(connection, job))
+                .stream().collect(Collectors.groupingBy(item -> List.of(item.actor(), item.target(),
+                        FailureQueue.queueManagerIdOf(item.queueKey()))));
+        List<JobItem> found = new ArrayList<>();
+        try (SessionGroup sessions = new SessionGroup(ports, 0)) {
+            for (List<JobItem> together : byQueue.values()) {
+                JobItem first = together.get(0);
+                PortRoute route = ports.route(first.actor(), first.queueKey());
+                String trashKey = FailureQueue.key(first.target(), route.member());
+                Map<Integer, JobItem> byMark = new HashMap<>();
+                together.forEach(item -> byMark.put(TrashMark.of(job, item).feedback(), item));
+                List<String> ids = together.stream().map(item -> messageId(item.name())).distinct().toList();
+                for (Described message : sessions.of(route).trash().descriptors(first.target(), ids)) {
+                    JobItem item = byMark.get(message.descriptor().feedback());
+                    if (item != null && messageId(item.name()).equals(messageId(message.name()))) {
+                        byMark.remove(message.descriptor().feedback());
+                        found.add(item.offTrash(trashKey, message.name(), target.apply(item), ""));
+                    }
+                }
+            }
         }
-        return match(doubtful, unexplained, Identity::idOnly);
-    }
-
-    /** Returns the items of a final delete. It spares what was restored, deleted again, and is to be kept longer. */
-    List<JobItem> toPurge(String job, List<String> laterJobs) {
-        Set<Identity> spared = keysOf(laterJobs);
-        List<JobItem> expired = trashed(job).stream().filter(item -> !spared.contains(Identity.of(item))).toList();
-        List<JobItem> items = new ArrayList<>();
-        match(withIdsOf(expired), expired, UnaryOperator.identity())
-                .forEach((message, item) -> items.add(message.item(items.size(), item, "", "")));
-        return items;
-    }
-
-    private Set<Identity> keysOf(List<String> jobs) {
-        return jobs.stream().flatMap(job -> trashed(job).stream()).map(Identity::of).collect(Collectors.toSet());
-    }
-
-    private List<JobItem> trashed(String job) {
-        return database.transaction(connection -> JobItems.trashed(connection, job));
-    }
-
-    /** Gives each item to at most one message, in the order of the trash queue. */
-    private static Map<TrashedMessage, JobItem> match(List<TrashedMessage> messages, List<JobItem> items,
-            UnaryOperator<Identity> compared) {
-        Map<Identity, Deque<JobItem>> wanted = items.stream().collect(Collectors.groupingBy(
-                item -> compared.apply(Identity.of(item)), Collectors.toCollection(ArrayDeque::new)));
-        Map<TrashedMessage, JobItem> found = new LinkedHashMap<>();
-        for (TrashedMessage message : messages) {
-            Optional.ofNullable(wanted.get(compared.apply(message.key()))).map(Deque::poll)
-                    .ifPresent(item -> found.put(message, item));
-        }
+        found.sort(Comparator.comparingInt(JobItem::number));
         return found;
     }
 
-    /** Reads the trash queue with each port's credentials, and returns each message once. */
-    private List<TrashedMessage> withIdsOf(List<JobItem> items) {
-        Set<TrashedMessage> found = new LinkedHashSet<>();
-        try (SessionGroup sessions = new SessionGroup(ports, 0)) {
-            for (List<JobItem> together : items.stream().collect(Collectors.groupingBy(
-                    item -> List.of(item.actor(), Identity.of(item).queueManagerId()))).values()) {
-                Set<String> ids = together.stream().map(JobItem::messageId).collect(Collectors.toSet());
-                JobItem first = together.get(0);
-                PortRoute route = ports.route(first.actor(), first.queueKey());
-                String queueKey = FailureQueue.key(first.target(), route.member());
-                String queueManagerId = Identity.of(first).queueManagerId();
-                scan(sessions.of(route), first.target()).filter(message -> ids.contains(message.messageId()))
-                        .forEach(message -> found.add(TrashedMessage.of(queueKey, queueManagerId, message)));
-            }
-        }
-        return List.copyOf(found);
-    }
-
-    private static Stream<ScannedMessage> scan(QueueSession session, String queue) {
-        session.seek(queue, "");
-        return Stream.generate(() -> session.scan(queue, ContentFilter.NONE)).takeWhile(batch -> !batch.isEmpty())
-                .flatMap(List::stream);
+    static String messageId(String name) {
+        return name.split("-", 2)[0];
     }
 }

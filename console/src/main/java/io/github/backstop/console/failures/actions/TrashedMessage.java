@@ -6,7 +6,7 @@ import io.github.backstop.fleet.internal.queues.FailureQueue;
 import io.github.backstop.fleet.internal.queues.ScannedMessage;
 
 /**
- * A message on a trash queue.
+ * A message without a mark on a trash queue.
  *
  * @param isLong whether its fingerprint may lack its content
  */
@@ -37,8 +37,7 @@ record TrashedMessage(String queueKey, String name, Identity key, boolean isLong
     }
 
     /** Returns the item that takes it off the trash queue, on which the given one may have put it. */
-    JobItem item(int number, JobItem deleted, String target, String refusal) {
-        return new JobItem(number, name, deleted.messageId(), deleted.fingerprint(), deleted.port(), deleted.actor(),
-                queueKey, deleted.target(), deleted.target(), target, refusal, 0);
+    JobItem item(JobItem deleted, String target, String refusal) {
+        return deleted.offTrash(queueKey, name, target, refusal);
     }
 }

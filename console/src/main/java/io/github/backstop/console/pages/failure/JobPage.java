@@ -33,7 +33,8 @@ public record JobPage(Visit visit, JobStatus status, long newFailures, Map<Strin
     }
 
     public String title() {
-        return Format.label(status.action().name()) + ' ' + Format.count(status.total(), "message")
+        String verb = status.action() == Action.UNDO ? "Undo the delete of" : Format.label(status.action().name());
+        return verb + ' ' + Format.count(status.total(), "message")
                 + (status.dryRun() ? " (dry run)" : "");
     }
 
@@ -52,6 +53,8 @@ public record JobPage(Visit visit, JobStatus status, long newFailures, Map<Strin
             case REDRIVE -> "redriven";
             case MOVE -> "moved";
             case DELETE -> "deleted";
+            case UNDO -> "brought back";
+            case EDIT -> "edited";
         };
         return status.dryRun() ? "Would be " + done : PortStory.capital(done);
     }

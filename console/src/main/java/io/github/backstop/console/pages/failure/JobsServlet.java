@@ -88,7 +88,7 @@ public class JobsServlet extends ViewServlet {
         return new Confirmation(visit, verb, criteria, criteria.group(messages), plan, matching
                 ? criteria.confirmation().with("asOf", plan.asOf().toString()).with("scope", "fleet")
                 : Link.to("confirm").with("id", ids),
-                verb.equals("delete") ? jobs.undoPeriod() : Optional.empty(), warnings,
+                verb.equals("delete") ? Optional.of(jobs.undoPeriod()) : Optional.empty(), warnings,
                 TargetNames.of(plan.targets().keySet(), fleet));
     }
 }

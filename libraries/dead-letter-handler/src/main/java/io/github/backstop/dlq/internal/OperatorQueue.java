@@ -16,6 +16,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
@@ -144,6 +145,17 @@ public final class OperatorQueue implements AutoCloseable {
 
     public MoveResult resendWithBody(Target target, byte[] body) throws MQException {
         return mover.resendWithBody(target, body);
+    }
+
+    /** The same, and puts the original on {@code keep}, with the descriptor that {@code change} gives it. */
+    public MoveResult resendWithBody(Target target, byte[] body, Target keep, Consumer<MQMessage> change)
+            throws MQException {
+        return mover.resendWithBody(target, body, keep, change);
+    }
+
+    /** Puts the message on the target, with the descriptor that {@code change} gives it. */
+    public MoveResult moveChanged(Target target, Consumer<MQMessage> change) throws MQException {
+        return mover.moveChanged(target, change);
     }
 
     /** Puts the message on the target unchanged. */

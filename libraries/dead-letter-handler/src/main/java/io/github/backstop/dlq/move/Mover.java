@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 
 /**
  * Gets the message under a cursor and puts it elsewhere, with its context, in one local unit of work. Ports, operator
@@ -80,8 +81,38 @@ public final class Mover implements AutoCloseable {
     /** Moves the message without its dead-letter header, and with another body behind its other headers. */
     public MoveResult resendWithBody(Target target, byte[] body) throws MQException {
         int reason = check(target);
-        return reason != CMQC.MQRC_NONE ? new MoveResult.Refused(reason) : move((message, output) ->
-                output.put(target, MessageCopies.withBody(MessageCopies.withoutDeadLetterHeader(message), body), true));
+        return reason != CMQC.MQRC_NONE ? new MoveResult.Refused(reason)
+                : move((message, output) -> output.put(target, edited(message, body), true));
+    }
+
+    /** The same, and puts the original on {@code keep}. {@code change} is called once the target has taken its copy. */
+    public MoveResult resendWithBody(Target target, byte[] body, Target keep, Consumer<MQMessage> change)
+            throws MQException {
+        int reason = check(target);
+        if (reason != CMQC.MQRC_NONE) {
+            return new MoveResult.Refused(reason);
+        }
+        return move((message, output) -> {
+            int sent = output.put(target, edited(message, body), true);
+            return sent == CMQC.MQRC_NONE ? output.put(keep, changed(message, change), true) : sent;
+        });
+    }
+
+    /** Moves the message with its data unchanged, and lets {@code change} set fields of its descriptor. */
+    public MoveResult moveChanged(Target target, Consumer<MQMessage> change) throws MQException {
+        int reason = check(target);
+        return reason != CMQC.MQRC_NONE ? new MoveResult.Refused(reason)
+                : move((message, output) -> output.put(target, changed(message, change), true));
+    }
+
+    private static MQMessage edited(MQMessage message, byte[] body) throws MQException {
+        return MessageCopies.withBody(MessageCopies.withoutDeadLetterHeader(message), body);
+    }
+
+    private static MQMessage changed(MQMessage message, Consumer<MQMessage> change) throws MQException {
+        MQMessage copy = MessageCopies.unchanged(message);
+        change.accept(copy);
+        return copy;
     }
 
     /** Opens the target. Returns MQRC_NONE, or the reason why it cannot be opened. */

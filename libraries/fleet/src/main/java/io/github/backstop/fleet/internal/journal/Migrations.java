@@ -51,6 +51,9 @@ record Migrations(List<String> versions) {
             new Column("backstop_command", "reason", "varchar"),
             new Column("backstop_job", "seen", "integer not null default 0"),
             new Column("backstop_job", "last_refusal", "varchar not null default ''"),
+            new Column("backstop_job", "exact_action", "varchar not null default ''"),
+            new Column("backstop_job", "undone_by", "varchar not null default ''"),
+            new Column("backstop_job_item", "descriptor", "varchar not null default ''"),
             new Column("backstop_job_item", "seen", "integer not null default 0"));
 
     private record Column(String table, String name, String type) {

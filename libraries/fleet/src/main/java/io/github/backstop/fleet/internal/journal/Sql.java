@@ -84,7 +84,7 @@ public final class Sql {
         return String.join(", ", Collections.nCopies(count, "?"));
     }
 
-    static <T> List<List<T>> partition(List<T> all, int size) {
+    public static <T> List<List<T>> partition(List<T> all, int size) {
         return IntStream.iterate(0, from -> from < all.size(), from -> from + size)
                 .mapToObj(from -> all.subList(from, Math.min(from + size, all.size()))).toList();
     }

@@ -128,6 +128,20 @@ final class MqSession implements QueueSession {
     }
 
     @Override
+    public TrashAccess trash() {
+        return new TrashAccess(access, id);
+    }
+
+    @Override
+    public void noteHandled(String messageId, String text, String operator) {
+        try {
+            access.noteHandled(messageId, text, operator);
+        } catch (PortRefusedException olderOrUndeployed) {
+            // the audit has it, and a port that waits finds out at its next retry
+        }
+    }
+
+    @Override
     public void close() {
         try {
             access.close(id);

@@ -46,6 +46,16 @@ public interface QueueAccessMXBean {
 
     TransferResult edit(String session, Transfer transfer, byte[] body);
 
+    String trashProblem(String session, String queue);
+
+    List<Described> descriptors(String session, String queue, List<String> names);
+
+    TransferResult moveAs(String session, Transfer transfer, Descriptor descriptor);
+
+    TransferResult editAndKeep(String session, Transfer transfer, byte[] body, String trash, Descriptor descriptor);
+
+    void noteHandled(String messageId, String text, String operator);
+
     record QueueManagerInfo(String name, String id, String deadLetterQueue) {
     }
 

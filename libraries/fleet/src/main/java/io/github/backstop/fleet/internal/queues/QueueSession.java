@@ -44,6 +44,12 @@ public interface QueueSession extends AutoCloseable {
 
     TransferResult edit(Transfer transfer, byte[] body);
 
+    /** Throws behind a wrapped adapter. */
+    TrashAccess trash();
+
+    /** Tells the port what a job has done with a message of its input queue, unless it knows. */
+    void noteHandled(String messageId, String text, String operator);
+
     @Override
     void close();
 }

@@ -3,6 +3,8 @@
 create table if not exists backstop_job (
     id              varchar primary key,
     action          varchar not null,
+    -- UNDO or EDIT, whose action is MOVE, because a console of 0.13.0 cannot list a job with another one
+    exact_action    varchar not null default '',
     dry_run         boolean not null,
     operator_name   varchar not null,
     per_second      double precision not null,
@@ -26,6 +28,7 @@ create table if not exists backstop_job (
     last_refusal    varchar not null default '',
     ended_at        timestamp with time zone,
     kept_until      timestamp with time zone,
+    undone_by       varchar not null default '',
     -- items from next_item up to announced_until are in the audit, and may have been touched
     next_item       integer not null default 0,
     announced_until integer not null default 0,
@@ -53,6 +56,8 @@ create table if not exists backstop_job_item (
     refusal     varchar not null,
     outcome     varchar not null default '',
     seen        integer not null default 0,
+    -- Report, Expiry and Feedback, as the message had them before it went to the trash
+    descriptor  varchar not null default '',
     primary key (job, item)
 );
 

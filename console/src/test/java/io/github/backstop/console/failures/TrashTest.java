@@ -1,0 +1,271 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.console.failures;
+
+import static io.github.backstop.fleet.internal.queues.Action.DELETE;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import com.ibm.mq.MQException;
+import com.ibm.mq.MQMessage;
+import com.ibm.mq.constants.CMQC;
+import io.github.backstop.console.failures.service.FailureServices;
+import io.github.backstop.dlq.move.QueueCursor;
+import io.github.backstop.fleet.internal.journal.Journal;
+import io.github.backstop.fleet.internal.journal.Sql;
+import io.github.backstop.fleet.internal.member.TestServer;
+import io.github.backstop.fleet.internal.queues.Action;
+import io.github.backstop.port.management.ListenerPortMXBean;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Deletes with default settings, through each route that has one. */
+class TrashTest extends Incident {
+    private static final String TRASH = "ORDERS.TRASH";
+    private static final String PORT = "POST /ports/LP.ORDERS/";
+    private static final String EDIT = "backstop.messages.edit";
+    private static final int REPORTS = CMQC.MQRO_COA | CMQC.MQRO_COD | CMQC.MQRO_EXPIRATION | CMQC.MQRO_PASS_CORREL_ID;
+    private static final int TENTHS = 6000;
+
+    private TestServer console;
+
+    private enum Route {
+        SELECTION("BOQ"), INPUT("ORDERS"), BACKOUT("BOQ"), DEAD_LETTER("DLQ"), QUEUE_BY_ID("OTHER"),
+        QUEUE_BY_LIMIT("OTHER");
+
+        private final String queue;
+
+        Route(String queue) {
+            this.queue = queue;
+        }
+    }
+
+    @BeforeEach
+    void port() throws Exception {
+        stoppedPort("ORDERS");
+        console = new TestServer(MBEANS, journal, directory);
+    }
+
+    @AfterEach
+    void stopConsole() {
+        System.clearProperty(EDIT);
+        console.failures.close();
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void eachDeleteIsAJobWhoseUndoRestoresTheDataTheReportsAndTheLifetime(Route route) throws Exception {
+        queueManager.mqsc("DEFINE QLOCAL(REPORTS)");
+        MQMessage order = order(route);
+        order.report = REPORTS;
+        order.replyToQueueName = "REPORTS";
+        order.expiry = TENTHS;
+        order.feedback = CMQC.MQFB_APPL_FIRST;
+        sender.put(route.queue, order);
+        byte[] data = queueManager.queue(route.queue).browse().get(0).data();
+
+        assertThat(delete(route, order, "")).startsWith("200");
+
+        JobStatus job = end(jobs.recent().jobs().get(0));
+        assertThat(List.of(depth(route.queue), depth(TRASH))).containsExactly(0, 1);
+        assertThat(first(TRASH)).extracting(kept -> kept.report, kept -> kept.expiry)
+                .containsExactly(CMQC.MQRO_NONE, CMQC.MQEI_UNLIMITED);
+        assertThat(depth("REPORTS")).as("its own queue's arrival and get, which MQ reports of no dead letter")
+                .isEqualTo(route == Route.DEAD_LETTER ? 0 : 2);
+
+        assertThat(end(jobs.undo(job.id(), OPERATOR)).action()).isEqualTo(Action.UNDO);
+
+        MQMessage back = first(route.queue);
+        assertThat(depth(TRASH)).isZero();
+        assertThat(queueManager.queue(route.queue).browse().get(0).data()).isEqualTo(data);
+        assertThat(back.messageId).isEqualTo(order.messageId);
+        assertThat(List.of(back.report, back.feedback)).containsExactly(REPORTS, CMQC.MQFB_APPL_FIRST);
+        assertThat(back.expiry).isBetween(1, TENTHS);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void withoutATrashQueueOnlyAPermanentDeletePasses(Route route) throws Exception {
+        queueManager.mqsc("DELETE QLOCAL(" + TRASH + ")");
+        MQMessage order = order(route);
+        sender.put(route.queue, order);
+
+        assertThat(delete(route, order, "")).startsWith("409")
+                .contains("2085", "DEFINE QLOCAL('" + TRASH + "')", "PASSALL", "--permanently");
+        assertThat(depth(route.queue)).isOne();
+
+        assertThat(delete(route, order, "&permanently=true")).startsWith("200");
+        assertThat(end(jobs.recent().jobs().get(0)).undoUntil()).isEmpty();
+        assertThat(depth(route.queue)).isZero();
+    }
+
+    @Test
+    void withoutAJournalOnlyAPermanentDeletePasses() throws Exception {
+        MQMessage order = order(Route.INPUT);
+        sender.put("ORDERS", order);
+        journal.database().transaction(connection ->
+                Sql.update(connection, "alter table backstop_job add constraint no_room check (total < 0)"));
+
+        assertThat(delete(Route.INPUT, order, "")).startsWith("409").contains("journal", "--permanently");
+        assertThat(delete(Route.INPUT, order, "&permanently=true")).startsWith("200");
+        assertThat(List.of(depth("ORDERS"), depth(TRASH))).containsExactly(0, 0);
+    }
+
+    @Test
+    void aFullTrashQueueLeavesTheMessageWhereItIs() throws Exception {
+        queueManager.mqsc("ALTER QLOCAL(" + TRASH + ") MAXDEPTH(0)");
+        MQMessage order = order(Route.INPUT);
+        sender.put("ORDERS", order);
+
+        assertThat(delete(Route.INPUT, order, "")).startsWith("409").contains("MQRC_Q_FULL", "--permanently");
+        assertThat(depth("ORDERS")).isOne();
+    }
+
+    @Test
+    void eachPortHasItsOwnTrashFromWhichOnlyAPermanentDeleteTakes() throws Exception {
+        stoppedPort("REFUNDS");
+        sender.put("BOQ", Sender.text("order"));
+        sender.put("SHARED", Sender.text("refund"));
+        run(request(DELETE, EVERYTHING, ""));
+        assertThat(List.of(bodies(TRASH), bodies("REFUNDS.TRASH")))
+                .containsExactly(List.of("order"), List.of("refund"));
+
+        for (String trash : List.of(TRASH, "REFUNDS.TRASH")) {
+            String delete = PORT + "queue-work?verb=delete&most=1&queue=" + trash;
+            assertThat(console.send(delete)).startsWith("409").contains(trash + " is a trash queue");
+            assertThat(console.send(delete + "&permanently=true")).startsWith("200");
+            assertThat(depth(trash)).isZero();
+        }
+    }
+
+    @Test
+    void aPortDeletesNeitherAnotherApplicationsDeadLetterNorOneOfTwoWithAnId() throws Exception {
+        MQMessage foreign = Sender.dead(2053, "OTHER", "", 0, Sender.text("not ours"));
+        MQMessage twin = Sender.withSharedId(Sender.text("second"));
+        sender.put("DLQ", foreign);
+        sender.put("ORDERS", Sender.withSharedId(Sender.text("first")), twin);
+
+        assertThat(delete(Route.DEAD_LETTER, foreign, "")).startsWith("409").contains("it is not on queue DLQ");
+        String choices = delete(Route.INPUT, twin, "");
+        assertThat(choices).startsWith("409");
+        String second = Pattern.compile("ID:\\w{48}-\\w{12}").matcher(choices).results().toList().get(1).group();
+
+        assertThat(console.send(PORT + "messages/" + second + "/delete")).startsWith("200");
+        assertThat(bodies(TRASH)).containsExactly("second");
+    }
+
+    @Test
+    void aPortThatAMessageStoppedSaysWhatBecameOfIt() throws Exception {
+        queueManager.mqsc("ALTER QLOCAL(REFUNDS) BOTHRESH(0)");
+        ListenerPortMXBean port = startedPort("REFUNDS", 1);
+        sender.put("REFUNDS", Sender.text("poison"));
+        await().until(port::getState, "STOPPED"::equals);
+
+        JobStatus delete = jobs.deleteOfPort("LP.REFUNDS", "", port.getLastFailedMessageId(), false, OPERATOR);
+        assertThat(port.getHistory().get(0).getText()).contains("was deleted from queue REFUNDS");
+
+        end(jobs.undo(delete.id(), OPERATOR));
+        assertThat(port.getHistory().get(0).getText()).contains("was brought back");
+    }
+
+    @Test
+    void anUndoReversesOnlyItsOwnJobAndOnlyOnce() throws Exception {
+        sender.put("BOQ", Sender.text("order"));
+        JobStatus first = run(request(DELETE, EVERYTHING, ""));
+        JobStatus undo = end(jobs.undo(first.id(), OPERATOR));
+        JobStatus second = run(request(DELETE, EVERYTHING, ""));
+
+        assertThatThrownBy(() -> jobs.undo(first.id(), OPERATOR)).hasMessageContainingAll("already undone", undo.id());
+        assertThat(jobs.status(first.id()).undoUntil()).isEmpty();
+        assertThat(end(jobs.undo(second.id(), OPERATOR)).done()).isOne();
+    }
+
+    @Test
+    void anUndoThatWasRefusedCanBeRepeatedAndTellsEqualMessagesApart() throws Exception {
+        for (String customer : List.of("Adams", "Baker", "Clark")) {
+            sender.putCopy("BOQ", Sender.text("x".repeat(6000) + customer));
+        }
+        run(request(DELETE, ids(list(MessageQuery.ALL).subList(0, 1)), ""));
+        JobStatus delete = run(request(DELETE, EVERYTHING, ""));
+        queueManager.mqsc("ALTER QLOCAL(BOQ) MAXDEPTH(1)");
+        assertThat(end(jobs.undo(delete.id(), OPERATOR))).extracting(JobStatus::done, JobStatus::refused)
+                .containsExactly(1, 1);
+        run(request(DELETE, EVERYTHING, ""));
+
+        assertThat(end(jobs.undo(delete.id(), OPERATOR))).extracting(JobStatus::total, JobStatus::done)
+                .containsExactly(1, 1);
+        assertThat(new String(queueManager.queue("BOQ").browse().get(0).data(), StandardCharsets.UTF_8))
+                .endsWith("Clark");
+    }
+
+    @Test
+    void aPurgeLeavesTheEqualMessageThatAnotherJournalHasPutThere() throws Exception {
+        sender.putCopy("BOQ", Sender.text("copy"));
+        try (Journal other = openJournal(directory.resolve("other"));
+                FailureServices elsewhere = new FailureServices(MBEANS, other, directory, Instant::now)) {
+            await().until(() -> other.status().available());
+            JobStatus theirs = elsewhere.jobs().deleteFromQueue(new QueueRange("LP.ORDERS", "BOQ", "", 1), false,
+                    OPERATOR);
+            sender.putCopy("BOQ", Sender.text("copy"));
+            run(request(DELETE, EVERYTHING, ""));
+
+            advance(Duration.ofHours(73));
+
+            awaitDepth(TRASH, 1);
+            elsewhere.jobs().undo(theirs.id(), OPERATOR);
+            awaitDepth("BOQ", 1);
+        }
+    }
+
+    @Test
+    void anEditKeepsItsOriginalUntilThePurgeAndCannotBeUndone() throws Exception {
+        System.setProperty(EDIT, "true");
+        sender.put("BOQ", Sender.jms("ORDERS", "", "wrong"));
+        String id = list(MessageQuery.ALL).get(0).id();
+        byte[] body = "right".getBytes(StandardCharsets.UTF_8);
+        queueManager.mqsc("ALTER QLOCAL(" + TRASH + ") MAXDEPTH(0)");
+        assertThatThrownBy(() -> jobs.editAndResend(id, body, "", false, OPERATOR))
+                .isInstanceOf(NoTrashException.class).hasMessageContaining(TRASH);
+        assertThat(List.of(depth("BOQ"), depth("ORDERS"))).containsExactly(1, 0);
+        queueManager.mqsc("ALTER QLOCAL(" + TRASH + ") MAXDEPTH(1)");
+
+        String job = jobs.editAndResend(id, body, "", false, OPERATOR).job();
+
+        assertThat(List.of(bodies("ORDERS"), bodies(TRASH))).containsExactly(List.of("right"), List.of("wrong"));
+        assertThat(jobs.status(job)).extracting(JobStatus::action, JobStatus::state, JobStatus::resumable)
+                .containsExactly(Action.EDIT, JobState.DONE, false);
+        assertThatThrownBy(() -> jobs.undo(job, OPERATOR)).hasMessageContaining("cannot be undone");
+        advance(Duration.ofHours(73));
+        awaitDepth(TRASH, 0);
+    }
+
+    private static MQMessage order(Route route) {
+        MQMessage order = Sender.jms("ORDERS", "", "order");
+        return route == Route.DEAD_LETTER ? Sender.dead(2053, "ORDERS", "", 0, order) : order;
+    }
+
+    private String delete(Route route, MQMessage message, String more) {
+        String id = "ID:" + HexFormat.of().formatHex(message.messageId);
+        return console.send(switch (route) {
+            case SELECTION -> "POST /jobs/delete?confirm=1&id=" + id;
+            case INPUT, BACKOUT, DEAD_LETTER -> PORT + "messages/" + id + "/delete?place=" + route;
+            case QUEUE_BY_ID -> PORT + "queue-work?verb=delete&queue=OTHER&messageId=" + id;
+            case QUEUE_BY_LIMIT -> PORT + "queue-work?verb=delete&queue=OTHER&most=5";
+        } + more);
+    }
+
+    private MQMessage first(String queue) throws MQException {
+        try (QueueCursor cursor = QueueCursor.open(sender.connection(), queue, QueueCursor.BROWSE)) {
+            return cursor.next(null, 0, 0).orElseThrow();
+        }
+    }
+}
