@@ -12,6 +12,7 @@ import jakarta.jms.TemporaryQueue;
 import jakarta.jms.TextMessage;
 import java.lang.reflect.InvocationTargetException;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -23,6 +24,8 @@ final class ArtemisLimit {
     private static final String MANAGEMENT = "activemq.management";
     private static final String HELPER = "org.apache.activemq.artemis.api.jms.management.JMSManagementHelper";
     private static final Pattern ATTEMPTS = Pattern.compile("maxDeliveryAttempts\\\\*\"\\s*:\\s*(-?\\d+)");
+    private static final Pattern DEAD_LETTERS = Pattern.compile("deadLetterAddress\\\\*\"\\s*:\\s*\\\\*\"([^\"\\\\]+)");
+    private static final Pattern CREATES = Pattern.compile("autoCreateDeadLetterResources\\\\*\"\\s*:\\s*true");
     private static final int DEFAULT = 10;
     private static final long LONGEST_MILLIS = 10_000;
     private static final String REMEDY = "max-delivery-attempts -1 in the address-setting of the queue; without a "
@@ -40,9 +43,18 @@ final class ArtemisLimit {
             return guessed("there is no connection factory to ask it by");
         }
         try {
-            return known(ask(factory, addressOf(queue)));
+            return known(ask(factory, "getAddressSettingsAsJSON", addressOf(queue)),
+                    address -> mayHaveQueue(factory, address));
         } catch (JMSException | ReflectiveOperationException | RuntimeException | LinkageError e) {
             return guessed(String.valueOf(e instanceof InvocationTargetException ? e.getCause() : e));
+        }
+    }
+
+    private static boolean mayHaveQueue(LimitedFactory factory, String address) {
+        try {
+            return !ask(factory, "listBindingsForAddress", address).equals("[\"\"]");
+        } catch (JMSException | ReflectiveOperationException notKnown) {
+            return true;
         }
     }
 
@@ -52,7 +64,7 @@ final class ArtemisLimit {
     }
 
     /** A JSON array of one text, which is JSON, too; or of what went wrong. */
-    private static String settings(Message answer) throws JMSException {
+    private static String result(Message answer) throws JMSException {
         String text = answer instanceof TextMessage message ? message.getText() : String.valueOf(answer);
         if (!answer.getBooleanProperty("_AMQ_OperationSucceeded")) {
             throw new JMSException(text);
@@ -60,12 +72,20 @@ final class ArtemisLimit {
         return text;
     }
 
-    /** @param settings of the address, as JSON, quotation marks escaped or not; what is not set is not in it */
-    static Optional<ProviderLimit> known(String settings) {
+    /**
+     * @param settings of the address, as JSON, quotation marks escaped or not; what is not set is not in it
+     * @param hasQueue tells whether an address leads anywhere
+     */
+    static Optional<ProviderLimit> known(String settings, Predicate<String> hasQueue) {
         Matcher attempts = ATTEMPTS.matcher(settings);
         int deliveries = attempts.find() ? Integer.parseInt(attempts.group(1)) : DEFAULT;
-        return deliveries < 0 ? Optional.empty() : Optional.of(new ProviderLimit(Math.max(1, deliveries),
-                "max-delivery-attempts=" + deliveries, REMEDY, ProviderLimit.Source.BROKER));
+        if (deliveries < 0) {
+            return Optional.empty();
+        }
+        Matcher deadLetters = DEAD_LETTERS.matcher(settings);
+        boolean keeps = deadLetters.find() && (CREATES.matcher(settings).find() || hasQueue.test(deadLetters.group(1)));
+        return Optional.of(new ProviderLimit(Math.max(1, deliveries), "max-delivery-attempts=" + deliveries, REMEDY,
+                ProviderLimit.Source.BROKER, !keeps));
     }
 
     static Optional<ProviderLimit> guessed(String why) {
@@ -74,14 +94,14 @@ final class ArtemisLimit {
                 ProviderLimit.Source.GUESS));
     }
 
-    private static String ask(LimitedFactory factory, String address)
+    private static String ask(LimitedFactory factory, String operation, String address)
             throws JMSException, ReflectiveOperationException {
         try (Opened opened = factory.open()) {
             Session session = opened.session();
             Message request = session.createMessage();
             Class<?> helper = Class.forName(HELPER, true, request.getClass().getClassLoader());
             helper.getMethod("putOperationInvocation", Message.class, String.class, String.class, Object[].class)
-                    .invoke(null, request, "broker", "getAddressSettingsAsJSON", new Object[] {address});
+                    .invoke(null, request, "broker", operation, new Object[] {address});
             TemporaryQueue answers = session.createTemporaryQueue();
             request.setJMSReplyTo(answers);
             try (MessageConsumer consumer = session.createConsumer(answers);
@@ -92,7 +112,7 @@ final class ArtemisLimit {
                 if (answer == null) {
                     throw new JMSException("no answer from " + MANAGEMENT);
                 }
-                return settings(answer);
+                return result(answer);
             }
         }
     }

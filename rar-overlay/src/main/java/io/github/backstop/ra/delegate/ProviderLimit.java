@@ -25,8 +25,13 @@ import java.util.Optional;
  * @param setting    where the limit is, name and value
  * @param remedy     what to set
  * @param source     where it was learnt
+ * @param drops      whether the provider is known to keep the message nowhere
  */
-record ProviderLimit(long deliveries, String setting, String remedy, Source source) implements Fact {
+record ProviderLimit(long deliveries, String setting, String remedy, Source source, boolean drops) implements Fact {
+    ProviderLimit(long deliveries, String setting, String remedy, Source source) {
+        this(deliveries, setting, remedy, source, false);
+    }
+
 
     /** Where a limit is known from. */
     enum Source {
@@ -72,12 +77,20 @@ record ProviderLimit(long deliveries, String setting, String remedy, Source sour
                 : Optional.of(new ProviderLimit(value + 1L, name + "=" + value, remedy, Source.ACTIVATION));
     }
 
-    /** Refuses settings with which the provider is certain to take messages away that the port is to move. */
+    /** Refuses settings with which the provider is certain to drop messages, or to take those that the port moves. */
     @Override
     public void check(PortSettings settings, DestinationFacts known) {
         if (PortMode.requested(settings).pauses() && source != Source.GUESS) {
             throw OutageRules.refusedPause(settings, " while the provider takes a message away after delivery "
                     + deliveries + " (" + setting + "), which the attempts of an outage would reach; or set " + remedy);
+        }
+        // A port that stops is no protection: each of its starts uses up a delivery.
+        if (drops && !JmsRequeue.isWanted(settings)) {
+            throw InvalidPropertyException.because(PortProperties.BACKOUT_THRESHOLD.name(),
+                    String.valueOf(settings.backoutThreshold()), "the broker drops a message after delivery "
+                    + deliveries + " (" + setting + ", and no dead-letter-address with a queue); in the "
+                    + "address-setting of the queue, set such an address or max-delivery-attempts -1, or give the port "
+                    + "a backoutRequeueQueue and a backoutThreshold below " + deliveries);
         }
         checkCounts(settings);
     }

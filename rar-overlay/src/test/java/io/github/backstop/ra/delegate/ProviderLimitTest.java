@@ -108,20 +108,26 @@ class ProviderLimitTest {
                 + "delivery 4");
     }
 
+    private static Optional<ProviderLimit> artemis(String settings) {
+        return ArtemisLimit.known(settings, "DLQ"::equals);
+    }
+
     @Test
     void whatArtemissBrokerSaysIsCertainAlsoWhereItLeavesItsDefaultOut() {
-        assertThat(ArtemisLimit.known("{\"maxDeliveryAttempts\":-1}")).as("without end").isEmpty();
+        assertThat(artemis("{\"maxDeliveryAttempts\":-1}")).as("without end").isEmpty();
         for (String settings : List.of("{\"maxDeliveryAttempts\":10,\"redeliveryDelay\":0}", "{}",
                 "[\"{\\\"maxDeliveryAttempts\\\":10,\\\"redeliveryDelay\\\":0}\"]")) {
-            assertThatThrownBy(() -> check(ArtemisLimit.known(settings), "backoutThreshold", "10"))
+            assertThatThrownBy(() -> check(artemis(settings), "backoutThreshold", "10"))
                     .hasMessageStartingWith("backoutThreshold=10 is invalid; expected 0 to 9, as "
                             + "max-delivery-attempts=10")
                     .hasMessageContaining("drops the message");
-            assertThatCode(() -> check(ArtemisLimit.known(settings), "backoutThreshold", "9"))
+            assertThatCode(() -> check(artemis(settings), "backoutThreshold", "9"))
                     .doesNotThrowAnyException();
         }
         assertThat(log.lines()).isEmpty();
-        check(ArtemisLimit.known("{}"), "maximumRetries", "10");
+        assertThatThrownBy(() -> check(artemis("{}"), "maximumRetries", "0"))
+                .hasMessageContaining("drops a message after delivery 10");
+        check(artemis("{\"deadLetterAddress\":\"DLQ\"}"), "maximumRetries", "10");
         assertThat(log.lines()).singleElement().asString().startsWith("BSTP0162W");
     }
 
