@@ -55,6 +55,9 @@ abstract sealed class Timed extends PausingStrategy permits FlowStrategy, Ordere
         Outcome outcome = judge(failed, evidence, failedFor, 1);
         if (outcome.verdict() instanceof Verdict.Move) {
             record.putBacks().cancel(suspect.message());
+            if (!canFetch()) { // the move replaces the next delivery, and a first one is never replaced
+                states.record(suspect.message(), count -> count.recounted(Math.max(1, failures)));
+            }
             if (blame == Blame.MESSAGE) {
                 recent.overdue();
             }
