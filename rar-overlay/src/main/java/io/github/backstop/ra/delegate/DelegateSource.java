@@ -303,6 +303,7 @@ public final class DelegateSource {
         spec.setResourceAdapter(adapter);
         BeanProperties properties = new BeanProperties(spec, SOURCE);
         values(port, properties).forEach(properties::set);
+        closeWindow(adapter, properties);
         validate(spec);
         return spec;
     }
@@ -317,8 +318,18 @@ public final class DelegateSource {
             }
         });
         provider.sessions().forEach(name -> properties.set(name, String.valueOf(port.maximumSessions())));
+        closeWindow(built.adapter(), properties);
         validate(built.spec());
         return built.spec();
+    }
+
+    /** The specification's value would hide one that the user has given to the adapter. */
+    private void closeWindow(ResourceAdapter adapter, BeanProperties spec) {
+        Optional<String> window = provider.window();
+        if (window.isPresent() && spec.find(window.get()).isEmpty()
+                && new BeanProperties(adapter, SOURCE).find(window.get()).isEmpty()) {
+            spec.set(window.get(), "0");
+        }
     }
 
     private Map<String, String> values(PortSettings port, BeanProperties properties) {

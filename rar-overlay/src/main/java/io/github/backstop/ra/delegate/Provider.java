@@ -6,6 +6,7 @@ import io.github.backstop.requeue.AnsweredSend;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * What is known of an adapter by its class, so that administrators need not say it. Every other adapter is
@@ -108,6 +109,15 @@ enum Provider {
     /** Property of the activation specification that lets consumers share a subscription; not each adapter has it. */
     String sharedSubscription() {
         return this == ARTEMIS ? "shareSubscriptions" : "sharedSubscription";
+    }
+
+    /**
+     * The property with which Artemis's consumer fetches ahead, which must be 0. Its client returns credits only when
+     * half of the window is consumed, and delivers by priority. A large message that overtakes fetched ones which hold
+     * more than half therefore never gets the rest of its body, and fails in the bean.
+     */
+    Optional<String> window() {
+        return this == ARTEMIS ? Optional.of("consumerWindowSize") : Optional.empty();
     }
 
     /** For the activation specification, where nobody says otherwise. */
