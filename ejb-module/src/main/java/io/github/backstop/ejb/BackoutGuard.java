@@ -56,10 +56,12 @@ final class BackoutGuard {
     }
 
     Delivery begin(Message message) throws JMSException {
-        String id = message.getJMSMessageID();
+        String id = JmsTraits.idOf(message);
         DeliveryLedger counting = ProviderNames.overcounts(message) ? ownCountOnly : ledger;
         Fingerprint fingerprint = Fingerprint.of(JmsTraits.ifNeeded(id, message));
-        int number = publications.limit(message, counting.begun(fingerprint.key(id), deliveryCount(message)));
+        // Equal messages without an id would share one count, so only the provider's is used for them.
+        String counted = id.equals(JmsTraits.NO_ID) ? null : fingerprint.key(id);
+        int number = publications.limit(message, counting.begun(counted, deliveryCount(message)));
         return new Delivery(id, fingerprint, number, counting, message);
     }
 

@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ejb;
 
-import java.io.Serializable;
-
+import io.github.backstop.requeue.JmsTraits;
 import jakarta.annotation.Priority;
 import jakarta.interceptor.AroundInvoke;
 import jakarta.interceptor.Interceptor;
 import jakarta.interceptor.InvocationContext;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
+import java.io.Serializable;
 
 /**
  * Reports the exception that leaves {@code onMessage} to the listener port that delivered the message, and rethrows it
@@ -65,7 +65,7 @@ public class DeliveryFailureInterceptor implements Serializable {
             return null;
         }
         try {
-            return message.getJMSMessageID();
+            return JmsTraits.idOf(message);
         } catch (JMSException | RuntimeException unreadable) {
             EjbMessage.NO_MESSAGE_ID.log(unreadable);
             return null;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ejb;
 
+import io.github.backstop.requeue.JmsTraits;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
 
@@ -54,7 +55,7 @@ public final class MessageDisposition {
 
     private static String id(Message message) {
         try {
-            return message.getJMSMessageID();
+            return JmsTraits.idOf(message);
         } catch (JMSException e) {
             throw new IllegalStateException("the message has no id: " + e.getMessage(), e);
         }

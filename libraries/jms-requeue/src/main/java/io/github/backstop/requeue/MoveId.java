@@ -25,8 +25,8 @@ record MoveId(String messageId, UUID value) {
      * @param source the queue or subscription that holds the message
      */
     static Optional<MoveId> of(String mover, String source, Message message) throws JMSException {
-        String id = message.getJMSMessageID();
-        if (id == null || id.isBlank() || id.startsWith(SENDERS_CHOICE) || JmsTraits.isMqId(id)) {
+        String id = JmsTraits.idOf(message);
+        if (id.equals(JmsTraits.NO_ID) || id.startsWith(SENDERS_CHOICE) || JmsTraits.isMqId(id)) {
             return Optional.empty();
         }
         String identity = String.join("\0", List.of(mover, source, String.valueOf(message.getJMSDestination()), id,

@@ -24,7 +24,7 @@ public record Origin(String queue, int reason, int failures) {
     public Map<String, Object> properties(Message message) throws JMSException {
         Map<String, Object> properties = new LinkedHashMap<>();
         properties.put(QUEUE, queue);
-        properties.put(MESSAGE_ID, String.valueOf(message.getJMSMessageID()));
+        properties.put(MESSAGE_ID, JmsTraits.idOf(message));
         properties.put("backstop_timestamp", message.getJMSTimestamp());
         properties.put(REASON, reason);
         properties.put("backstop_failures", failures);

@@ -2,10 +2,12 @@
 package io.github.backstop.ra.delegate;
 
 import io.github.backstop.formats.internal.TextCut;
+import io.github.backstop.port.internal.platform.ProviderNames;
 import io.github.backstop.port.internal.privacy.Privacy;
 import io.github.backstop.port.message.MessageContent;
 import io.github.backstop.port.message.QueuedMessage;
 import io.github.backstop.port.policy.DeliveryLedger;
+import io.github.backstop.requeue.JmsTraits;
 import io.github.backstop.requeue.Origin;
 import jakarta.jms.BytesMessage;
 import jakarta.jms.DeliveryMode;
@@ -16,12 +18,12 @@ import jakarta.jms.ObjectMessage;
 import jakarta.jms.StreamMessage;
 import jakarta.jms.TextMessage;
 import java.time.Instant;
-import java.util.Arrays;
 import java.util.Collections;
 import java.util.Enumeration;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 
 /**
@@ -31,40 +33,70 @@ import java.util.TreeMap;
  */
 record JmsFacts(DeliveryLedger ledger) {
 
-    QueuedMessage summary(Message message) throws JMSException {
-        return new QueuedMessage(text(message.getJMSMessageID()), failures(message), putTime(message),
-                message.getJMSPriority(), message.getJMSDeliveryMode() != DeliveryMode.NON_PERSISTENT, -1,
-                kind(message), text(message.getStringProperty(Origin.QUEUE)));
+    /**
+     * Describes as much as can be read, so that a damaged message costs only its own row.
+     *
+     * @param message null if the client cannot decode it
+     * @param row     its place in the list, which names it if nothing else does
+     */
+    MessageContent content(Message message, int row, int longestBody) {
+        MessageContent known = unreadable(JmsTraits.NO_ID + ":row-" + row);
+        try {
+            if (message != null) {
+                String id = JmsTraits.idOf(message);
+                known = id.equals(JmsTraits.NO_ID) ? known : unreadable(id);
+                known = new MessageContent(summary(message, known.message().messageId()), headers(message), "",
+                        !(message instanceof BytesMessage), false);
+                known = withBody(known, message, longestBody);
+            }
+        } catch (JMSException | RuntimeException damaged) {
+            // it is not whole, so no search counts it as searched
+        }
+        return known;
+    }
+
+    private static MessageContent unreadable(String name) {
+        return new MessageContent(new QueuedMessage(name, 0, "", Message.DEFAULT_PRIORITY, true, -1, "unreadable", ""),
+                Map.of(), "", true, false);
+    }
+
+    private QueuedMessage summary(Message message, String name) throws JMSException {
+        return new QueuedMessage(name, failures(message), putTime(message), message.getJMSPriority(),
+                message.getJMSDeliveryMode() != DeliveryMode.NON_PERSISTENT, -1, kind(message),
+                text(message.getStringProperty(Origin.QUEUE)));
     }
 
     /** What nobody is to run is not read: an object's class may do anything. */
-    MessageContent content(Message message, int longestBody) throws JMSException {
-        String body = "";
-        boolean text = !(message instanceof BytesMessage);
-        if (message instanceof TextMessage words) {
-            body = String.valueOf(words.getText());
-        } else if (message instanceof BytesMessage bytes) {
-            byte[] beginning = new byte[longestBody + 1];
-            int length = Math.max(0, bytes.readBytes(beginning));
-            body = HexFormat.ofDelimiter(" ").formatHex(Arrays.copyOf(beginning, Math.min(length, longestBody)));
-            return new MessageContent(summary(message), headers(message), body, false, length <= longestBody);
-        } else if (message instanceof MapMessage map) {
-            Map<String, Object> values = new TreeMap<>();
-            for (Object name : Collections.list((Enumeration<?>) map.getMapNames())) {
-                values.put((String) name, map.getObject((String) name));
+    private static MessageContent withBody(MessageContent content, Message message, int longestBody)
+            throws JMSException {
+        if (message instanceof BytesMessage bytes) {
+            byte[] start = new byte[(int) Math.min(longestBody, bytes.getBodyLength())];
+            if (start.length > 0) {
+                bytes.readBytes(start);
             }
-            body = values.toString();
+            return content.withBody(HexFormat.ofDelimiter(" ").formatHex(start), bytes.getBodyLength() <= longestBody);
+        } else if (!(message instanceof TextMessage || message instanceof MapMessage)) {
+            return content;
         }
-        boolean shown = message instanceof TextMessage || message instanceof MapMessage;
-        return new MessageContent(summary(message), headers(message),
-                TextCut.start(body, longestBody), text, shown && body.length() <= longestBody);
+        String body = message instanceof TextMessage words ? text(words.getText()) : entries((MapMessage) message);
+        return content.withBody(TextCut.start(body, longestBody), body.length() <= longestBody);
+    }
+
+    /** Bytes are left out, because a search would match their digits. */
+    private static String entries(MapMessage map) throws JMSException {
+        Map<Object, String> values = new TreeMap<>();
+        for (Object name : Collections.list((Enumeration<?>) map.getMapNames())) {
+            Object value = map.getObject((String) name);
+            values.put(name, value instanceof byte[] ? "[…]" : text(value));
+        }
+        return values.toString();
     }
 
     private static Map<String, String> headers(Message message) throws JMSException {
         Map<String, String> headers = new LinkedHashMap<>();
         headers.put("JMSMessageID", text(message.getJMSMessageID()));
         headers.put("JMSTimestamp", putTime(message));
-        headers.put("JMSCorrelationID", text(message.getJMSCorrelationID()));
+        headers.put("JMSCorrelationID", correlationId(message));
         headers.put("JMSReplyTo", text(message.getJMSReplyTo()));
         headers.put("JMSType", text(message.getJMSType()));
         headers.put("JMSPriority", String.valueOf(message.getJMSPriority()));
@@ -77,9 +109,15 @@ record JmsFacts(DeliveryLedger ledger) {
         return headers;
     }
 
+    /** Artemis gives null as the text of a binary id. */
+    private static String correlationId(Message message) throws JMSException {
+        String id = message.getJMSCorrelationID();
+        return text(id == null && ProviderNames.isOfArtemis(message) ? message.getJMSCorrelationIDAsBytes() : id);
+    }
+
     /** Deliveries in vain, as far as the port has seen them or the provider tells. */
     int failures(Message message) throws JMSException {
-        return Math.max(0, ledger.deliveryCount(message.getJMSMessageID(), deliveries(message)) - 1);
+        return Math.max(0, ledger.deliveryCount(JmsTraits.idOf(message), deliveries(message)) - 1);
     }
 
     private static int deliveries(Message message) {
@@ -101,6 +139,6 @@ record JmsFacts(DeliveryLedger ledger) {
     }
 
     private static String text(Object value) {
-        return value == null ? "" : value.toString();
+        return value instanceof byte[] bytes ? HexFormat.of().formatHex(bytes) : Objects.toString(value, "");
     }
 }

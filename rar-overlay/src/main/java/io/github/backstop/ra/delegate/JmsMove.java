@@ -8,6 +8,7 @@ import io.github.backstop.ra.loader.ContextLoader;
 import io.github.backstop.ra.overlay.BackoutRequeue;
 import io.github.backstop.requeue.AnsweredSend;
 import io.github.backstop.requeue.JmsTraits;
+import io.github.backstop.requeue.MessageCopy;
 import io.github.backstop.requeue.QueueMove;
 import io.github.backstop.requeue.RequeueConnection;
 import jakarta.jms.JMSException;
@@ -37,7 +38,7 @@ final class JmsMove implements BackoutRequeue.Move {
     JmsMove attempt() {
         RequeueConnection connection = engine.connection();
         try {
-            messageId = String.valueOf(message.getJMSMessageID());
+            messageId = JmsTraits.idOf(message);
             key = Fingerprint.of(JmsTraits.ifNeeded(messageId, message)).key(messageId);
             expiry = Optional.of(message.getJMSExpiration()).filter(millis -> millis > 0).map(Instant::ofEpochMilli);
             move = new QueueMove(engine.request(message, key, failures), connection, engine.source());
@@ -56,7 +57,7 @@ final class JmsMove implements BackoutRequeue.Move {
 
     @Override
     public void ended(DeliveryOutcome outcome) {
-        if (broken instanceof AnsweredSend.UnansweredException) {
+        if (broken instanceof AnsweredSend.UnansweredException || broken instanceof MessageCopy.NotWholeException) {
             engine.failed(messageId, broken.getMessage());
         } else if (broken != null) {
             engine.notConnected(messageId, broken);

@@ -6,6 +6,7 @@ import io.github.backstop.port.message.MessageRefusedException;
 import io.github.backstop.ra.log.AdapterMessage;
 import io.github.backstop.requeue.AnsweredSend.UnansweredException;
 import io.github.backstop.requeue.CopySender;
+import io.github.backstop.requeue.MessageCopy;
 import io.github.backstop.requeue.Origin;
 import io.github.backstop.requeue.PutReason;
 import io.github.backstop.requeue.RequeueConnection.NotConnectedException;
@@ -122,7 +123,7 @@ final class JmsTransfer {
     /** @param reason why it does not stay; 0: it says nothing of where it comes from */
     private void transfer(LimitedFactory factory, Order order, String to, int reason) throws JMSException {
         inTransaction(factory, order, session -> {
-            Message message = order.from.only(session, order.messageId).orElseThrow(order::notThere);
+            Message message = order.from.whole(session, order.messageId).orElseThrow(order::notThere);
             String copy = send(session, message, to, reason == 0 ? Map.of() : new Origin(order.from.queue(), reason,
                     facts.failures(message)).properties(message));
             if (!session.getTransacted()) {
@@ -158,6 +159,8 @@ final class JmsTransfer {
             return sender.send(session, message, to, more);
         } catch (NotConnectedException | UnansweredException e) {
             throw e;
+        } catch (MessageCopy.NotWholeException e) {
+            throw new MessageRefusedException(e.getMessage());
         } catch (JMSException | RuntimeException e) {
             AdapterMessage.PUT_REFUSED.log(port, "message " + message.getJMSMessageID(), to, e);
             throw new PutRefusedException(to, e);

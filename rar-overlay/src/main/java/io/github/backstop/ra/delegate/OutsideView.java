@@ -35,7 +35,7 @@ record OutsideView(DetachedCalls calls) {
     private static boolean takeAway(LimitedFactory factory, JmsPlace place, String copy) throws JMSException {
         try (Opened opened = factory.open()) {
             Session session = opened.started();
-            if (place.look(session, place.one(copy), 1).isEmpty()) {
+            if (place.look(session, place.one(copy), 1, message -> copy).isEmpty()) {
                 return false;
             }
             try (MessageConsumer consumer = session.createConsumer(session.createQueue(place.queue()),

@@ -62,6 +62,10 @@ public final class TestBean implements MessageEndpointFactory {
         return new TestBean(name, true, false, handler);
     }
 
+    public static TestBean forgetfulWithoutTransaction(String name, Handler handler) {
+        return new TestBean(name, false, false, handler);
+    }
+
     /** From now on, or no more, the container fails in beforeDelivery. */
     public void refuseToBegin(boolean value) {
         refusesToBegin = value;

@@ -4,6 +4,7 @@ package io.github.backstop.port.message;
 import io.github.backstop.port.policy.Fingerprint;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * The provider's side of what operators do with messages. Each call is complete in itself: it leaves no connection and
@@ -38,6 +39,16 @@ public interface QueuedMessages {
      * @throws MessageRefusedException if the queue cannot be read; it names the provider's reason
      */
     List<QueuedMessage> browse(MessagePlace place, int most);
+
+    /**
+     * Reads the first messages in one pass, and holds only one at a time. For ports behind a wrapped adapter; the
+     * others have a queue access of their own.
+     *
+     * @param kept takes what the caller needs of a message
+     */
+    default <T> List<T> scan(MessagePlace place, int most, int longestBody, Function<MessageContent, T> kept) {
+        throw new MessageRefusedException("this port's queues cannot be scanned through JMS");
+    }
 
     /**
      * One message, which stays where it is.

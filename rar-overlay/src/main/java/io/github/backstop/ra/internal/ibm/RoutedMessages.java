@@ -10,6 +10,7 @@ import io.github.backstop.port.message.WatchedQueues;
 import io.github.backstop.port.policy.Fingerprint;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** What operators do with messages, by whichever route the port has at that moment. */
@@ -18,6 +19,11 @@ record RoutedMessages(Supplier<QueuedMessages> route, WatchedQueues watch) imple
     @Override
     public List<QueuedMessage> browse(MessagePlace place, int most) {
         return route.get().browse(place, most);
+    }
+
+    @Override
+    public <T> List<T> scan(MessagePlace place, int most, int longestBody, Function<MessageContent, T> kept) {
+        return route.get().scan(place, most, longestBody, kept);
     }
 
     @Override
