@@ -5,6 +5,7 @@ import io.github.backstop.port.policy.DeliveryOutcome;
 import io.github.backstop.port.policy.FailedDelivery;
 import io.github.backstop.port.policy.Rejection;
 import jakarta.jms.Message;
+import java.util.function.Supplier;
 
 /** Takes messages that have failed too often in place of the bean, within the delivery's own transaction. */
 public interface BackoutRequeue {
@@ -17,6 +18,11 @@ public interface BackoutRequeue {
      * @param refusal see {@link #rejectionRefused}
      */
     static BackoutRequeue refusing(String refusal) {
+        return refusing(() -> refusal);
+    }
+
+    /** The same, with a refusal that is asked for at each delivery. */
+    static BackoutRequeue refusing(Supplier<String> refusal) {
         return new NoRequeue(refusal);
     }
 

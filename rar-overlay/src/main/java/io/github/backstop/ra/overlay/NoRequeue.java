@@ -4,9 +4,10 @@ package io.github.backstop.ra.overlay;
 import io.github.backstop.port.policy.FailedDelivery;
 import io.github.backstop.port.policy.Rejection;
 import jakarta.jms.Message;
+import java.util.function.Supplier;
 
 /** Takes no message. */
-record NoRequeue(String refusal) implements BackoutRequeue {
+record NoRequeue(Supplier<String> refusal) implements BackoutRequeue {
 
     @Override
     public boolean isPoison(String messageId, int deliveryNumber) {
@@ -15,7 +16,7 @@ record NoRequeue(String refusal) implements BackoutRequeue {
 
     @Override
     public String rejectionRefused(boolean inTransaction) {
-        return refusal;
+        return refusal.get();
     }
 
     @Override

@@ -172,7 +172,7 @@ class TopicPoisonTest {
     }
 
     @Test
-    void nothingButIbmsClientMovesAPublicationSoABeanCannotRejectIt() throws Exception {
+    void withoutRetryForOnlyIbmsClientMovesAPublicationSoABeanCannotRejectIt() throws Exception {
         site = new Site("");
         CompletableFuture<Void> refused = new CompletableFuture<>();
         TestBean bean = TestBean.transacted("bean", (message, transaction) -> {

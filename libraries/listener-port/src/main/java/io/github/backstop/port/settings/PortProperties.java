@@ -140,8 +140,8 @@ public final class PortProperties {
             .of("poisonExceptions", String.class, "", "Exception classes, SQL states or vendor codes that move a "
                     + "message to the backout queue at its first failure. Subclasses and causes count.")
             .withAllowed(ClassNames.ALLOWED)
-            .withInteraction("Comes before outageExceptions, and works without outageDetection. Refused on a topic of "
-                    + "IBM MQ. With a wrapped adapter it requires backoutThreshold or retryFor.")
+            .withInteraction("Comes before outageExceptions, and works without outageDetection. On a topic of IBM MQ "
+                    + "it requires retryFor. With a wrapped adapter it requires backoutThreshold or retryFor.")
             .needing(Need.SAME_ON_ALL_SERVERS);
 
     public static final PropertyDefinition<StateRetention> STATE_RETENTION = PropertyDefinition

@@ -57,8 +57,21 @@ public record SettingsDecision(PortSettings settings, DestinationFacts facts,
         } catch (InvalidPropertyException refusal) {
             return new SettingsDecision(settings, facts, Optional.of(refusal)).orFallback(settings
                     .leavingOut(refusal).filter(less -> settings.isInherited(refusal))
-                    .map(less -> byFacts(less, facts)));
+                    .map(less -> withLess(less, facts)));
         }
+    }
+
+    /** A subscriber's poisonExceptions depend on the retryFor that has just been left out. */
+    private static SettingsDecision withLess(PortSettings less, DestinationFacts facts) {
+        try {
+            facts.kind().ifPresent(kind -> OutageRules.checkInEveryMode(less, kind));
+        } catch (InvalidPropertyException refusal) {
+            if (!less.isHostsChoice(PortProperties.POISON_EXCEPTIONS)) {
+                return new SettingsDecision(less, facts, Optional.of(refusal));
+            }
+            return byFacts(less.leavingOut(PortProperties.POISON_EXCEPTIONS, refusal), facts);
+        }
+        return byFacts(less, facts);
     }
 
     private SettingsDecision orFallback(Optional<SettingsDecision> fallback) {

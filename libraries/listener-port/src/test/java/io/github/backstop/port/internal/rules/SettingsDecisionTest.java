@@ -56,6 +56,20 @@ class SettingsDecisionTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"0, '', a.B", "3, retryFor poisonExceptions, ''"})
+    void aSubscriberLeavesOutItsHostsPoisonExceptionsTogetherWithRetryFor(int threshold, String leftOut, String used) {
+        PortSettings.Builder saved = PortSettings.builder();
+        saved.set("profile", "production", SettingSource.RESOURCE_ADAPTER);
+        saved.set("poisonExceptions", "a.B", SettingSource.RESOURCE_ADAPTER);
+        DestinationFacts facts = decide(PortKind.Source.DURABLE_SUBSCRIPTION, threshold, "").facts();
+
+        PortSettings settings = SettingsDecision.of(saved.build().hosted(), facts).orElseThrow();
+
+        assertThat(String.join(" ", settings.leftOut().keySet())).isEqualTo(leftOut);
+        assertThat(String.join(" ", settings.poisonExceptions())).isEqualTo(used);
+    }
+
+    @ParameterizedTest
     @CsvSource({"QM1, false", "QM2, true"})
     void onlyTheSameMemberOfAGroupCanWithdrawAFact(String member, boolean refused) {
         SettingsDecision first = decide(PortKind.Source.QUEUE, 5, "keepOrder=true");
