@@ -2,12 +2,12 @@
 @import io.github.backstop.console.failures.FailedMessage
 @import io.github.backstop.console.pages.failure.FailuresServlet
 @import io.github.backstop.console.pages.html.Format
-@import io.github.backstop.console.pages.html.Link
 @import io.github.backstop.console.privacy.Originals
 @param FailuresServlet.Listing listing
 !{boolean operator = listing.visit().operator();}
 !{boolean ofAllPorts = listing.visit().get("port").isEmpty();}
-<form action="confirm" class="card selectable">
+<%-- After Back, a browser would restore the ticks by their position, and so on other messages. --%>
+<form action="confirm" class="card selectable" autocomplete="off">
   <div class="heading">
     @template.failure.pager(listing.criteria().link(), listing.page())
     @if(operator)
@@ -37,23 +37,13 @@
     <tbody>
     @for(FailedMessage message : listing.page().messages())
       !{String shortId = Format.shortId(Format.or(message.messageId(), "No id"));}
-      !{String correlation = message.correlationId();}
       <tr data-key="${message.id()}">
         @if(operator)
           <td class="select">
             <input type="checkbox" name="id" value="${message.id()}" aria-label="Select ${shortId}">
           </td>
         @endif
-        <td class="tight"><a href="${Link.to("message").with("id", message.id()).href()}"
-                             title="${message.messageId()}"><code>${shortId}</code></a></td>
-        <td class="tight"><span class="clip" title="${correlation}">
-          ${correlation.startsWith("ID:") ? Format.shortId(correlation.replaceFirst("(00)+$", "")) : correlation}
-        </span></td>
-        <td class="quiet">@template.part.time(message.time())</td>
-        <td class="fill"><span class="clip" title="${message.detail()}">
-          <bdi>${Format.unqualified(message.cause().title())}</bdi>
-          <bdi class="quiet">${Format.besideClass(message.cause().title(), message.detail())}</bdi>
-        </span>@template.failure.expiry("Expires at", message.expires())</td>
+        @template.failure.cells(message)
         @if(ofAllPorts)
           <td class="tight" data-label="Port"><bdi class="clip">${Format.or(message.port(), "Unknown")}</bdi></td>
         @endif

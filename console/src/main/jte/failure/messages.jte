@@ -7,8 +7,12 @@
   @template.failure.heading(visit)
   @if(listing.criteria().hasAny("group"))
     <p class="notice info">
-      <b><bdi>${listing.group().map(group -> group.cause().title()).orElse("This group is empty.")}</bdi></b>
-      <code>${listing.group().map(group -> group.cause().frame()).orElse("")}</code> ·
+      @if(listing.group().isPresent())
+        @template.failure.group(listing.group().get())
+      @else
+        <b>This group is empty.</b>
+      @endif
+      ·
       <a href="${listing.criteria().link().without("group").href()}">Show all causes</a>
     </p>
   @endif

@@ -21,7 +21,7 @@
     <p class="notice warn"><b>You can undo this on the job's page for
       ${Format.count(undoPeriod.orElseThrow().toHours(), "hour")}.</b> If the trash queue cannot be used, you are asked
       again.</p>
-    <label><input type="checkbox" name="confirm" value="${plan.count()}" required>
+    <label><input type="checkbox" name="confirm" value="${plan.messages().code()}" autocomplete="off" required>
       Delete ${plan.count() == 1 ? "this message" : "these messages"}</label>
   @elseif(verb.equals("move"))
     <label class="field">Target queue<input id="target" name="target" required spellcheck="false"></label>

@@ -14,7 +14,9 @@
     data-state="${row.state()}" data-status="${row.name()}: ${row.state()}"
     data-ordered="${row.fleet().keepsOrder() ? "yes" : null}">
   @if(visit.operator())
-    <td class="select"><input type="checkbox" value="${row.name()}" aria-label="Select ${row.name()}"></td>
+    <td class="select">
+      <input type="checkbox" value="${row.name()}" autocomplete="off" aria-label="Select ${row.name()}">
+    </td>
   @endif
   <th scope="row"><a class="clip" href="${Link.port(row.name()).href()}" title="${row.name()}">${row.name()}</a></th>
   <td><span class="badge ${row.tone()}">${row.state()}</span></td>

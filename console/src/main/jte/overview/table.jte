@@ -64,7 +64,9 @@
         <thead>
           <tr>
             @if(visit.operator())
-              <td class="select"><input type="checkbox" id="select-all" aria-label="Select all ports"></td>
+              <td class="select">
+                <input type="checkbox" id="select-all" autocomplete="off" aria-label="Select all ports">
+              </td>
             @endif
             @template.overview.column(overview.order(), "name", "Port")
             @template.overview.column(overview.order(), "state", "Condition")

@@ -13,8 +13,6 @@ async function startJob(form, dryRun) {
     parameters.set("dryRun", true);
     parameters.delete("perSecond");
     parameters.delete("confirm");
-  } else if (parameters.has("confirm") && parameters.has("most")) {
-    parameters.set("confirm", Math.min(parameters.get("confirm"), parameters.get("most")));
   }
   form.querySelector("output").hidden = true;
   const path = `jobs/${form.dataset.verb}`;

@@ -25,6 +25,10 @@ public class SelectionParameters extends QueryParameters {
     @Parameter(description = "Leave out messages that the console first saw after this time.")
     @QueryParam("asOf") @Accepts(ValueRule.TIME)
     private Instant asOf;
+    @Parameter(description = "Refuse unless the messages are those of the dry run that gave this code. With ids, their "
+            + "number will do. A delete needs it.")
+    @QueryParam("confirm") @DefaultValue("")
+    private String confirm;
 
     Selection selection() {
         boolean conditions = !query().inFleet(false).equals(MessageQuery.ALL);
@@ -35,6 +39,7 @@ public class SelectionParameters extends QueryParameters {
         if (!ids.isEmpty() && asOf != null) {
             throw new IllegalArgumentException("asOf has no effect on a selection by id");
         }
-        return ids.isEmpty() ? new Selection.Matching(query(), Optional.ofNullable(asOf)) : new Selection.Ids(ids);
+        return ids.isEmpty() ? new Selection.Matching(query(), Optional.ofNullable(asOf), confirm.strip())
+                : new Selection.Ids(ids, confirm.strip());
     }
 }

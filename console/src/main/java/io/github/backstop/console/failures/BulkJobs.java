@@ -11,6 +11,9 @@ public interface BulkJobs {
     /** Returns what a job would do, from the index alone: for the page that asks for confirmation or a target. */
     JobPlan plan(JobRequest request, Requester requester);
 
+    /** Returns the messages that an export would take. */
+    Preview preview(Selection selection, Requester requester);
+
     /** Fixes the set of messages and starts to work through it in the background. */
     JobStatus start(JobRequest request, Requester requester);
 

@@ -43,6 +43,12 @@ public record JobRequest(Action action, Selection selection, String target, int 
         this(action, selection, target, most, perSecond, dryRun, confirmed, "", false);
     }
 
+    /** Naming a port does not make a message its own. Naming where a resend sends the unknown ones includes them. */
+    public boolean sparesUnknownOrigins() {
+        boolean byPort = selection instanceof Selection.Matching matching && !matching.query().port().isEmpty();
+        return byPort && (action != Action.RESEND || (origin.isEmpty() && target.isEmpty()));
+    }
+
     public JobRequest withOrigin(String port) {
         return new JobRequest(action, selection, target, most, perSecond, dryRun, confirmed, port, permanently);
     }

@@ -23,9 +23,12 @@ import java.util.Optional;
  * @param undoUntil   present while a delete can be undone
  * @param keptUntil   present until the messages of a delete, or the original of an edit, are purged
  * @param undoneBy    the latest job that was to undo this delete; usually empty
+ * @param complete    whether it has ended, has acted on each of its messages, and has left nothing out
+ * @param confirm     of a dry run: the code that confirms exactly its messages
  */
 public record JobStatus(String id, Action action, boolean dryRun, String operator, JobState state,
         int total, int done, int gone, int refused, Map<String, Integer> targets, String note, Instant started,
         Optional<Instant> ended, int processed, int failedAgain, int waiting, String server, List<String> ports,
-        boolean resumable, Optional<Instant> undoUntil, Optional<Instant> keptUntil, String undoneBy) {
+        boolean resumable, Optional<Instant> undoUntil, Optional<Instant> keptUntil, String undoneBy, boolean complete,
+        String confirm) {
 }

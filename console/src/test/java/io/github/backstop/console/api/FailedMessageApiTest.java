@@ -73,21 +73,23 @@ class FailedMessageApiTest {
     }
 
     @Test
-    void aDeleteNeedsItsCountAndSparesLaterArrivals() {
-        assertThat(API.send("POST /jobs/delete?group=g1").body.toString()).contains("confirm=3");
-        assertThat(API.send("POST /jobs/delete?group=g1&confirm=2").status).isEqualTo(409);
+    void aDeleteWithoutItsCodeShowsWhatItWouldTake() {
+        Http refusal = API.send("POST /jobs/delete?group=g1");
+
+        assertThat(refusal.status).isEqualTo(409);
+        assertThat(refusal.body.toString()).contains("confirm=3-0a1b2c3d", "3 messages of orders on BOQ", "ID:4711");
         assertThat(API.failures.asked).noneMatch(call -> call.startsWith("start"));
 
-        assertThat(API.send("POST /jobs/delete?group=g1&confirm=3").status).isEqualTo(200);
+        assertThat(API.send("POST /jobs/delete?group=g1&confirm=3-0a1b2c3d").status).isEqualTo(200);
         assertThat(API.failures.asked).last().asString().startsWith("start")
-                .contains("asOf=Optional[" + FakeFailures.TIME, "confirmed=true");
+                .contains("confirmation=3-0a1b2c3d", "confirmed=true");
     }
 
     @Test
     void aDeleteIsCalledPermanentOnlyOnRequest() {
         assertThat(API.send("POST /jobs/delete?group=g1&permanently=true").body.toString()).contains("permanently");
-        assertThat(API.send("POST /jobs/delete?group=g1&confirm=2").body.toString())
-                .contains("(confirm=3)", "keeps them for 72 hours").doesNotContain("permanently");
+        assertThat(API.send("POST /jobs/delete?group=g1").body.toString())
+                .contains("keeps them for 72 hours").doesNotContain("permanently");
     }
 
     @Test

@@ -29,7 +29,7 @@ class BulkJobsTest extends Incident {
 
     @Test
     void dryRunsAndBadRequestsChangeNothing() throws Exception {
-        sender.put("BOQ", 3, i -> Sender.text("order"));
+        sender.put("BOQ", 3, i -> Sender.jms("ORDERS", "", "order"));
         List<FailedMessage> before = list(MessageQuery.ALL);
 
         assertThat(run(new JobRequest(DELETE, EVERYTHING, "", 2, 0, true, false)).done()).isEqualTo(2);
@@ -54,7 +54,7 @@ class BulkJobsTest extends Incident {
         sender.put("BOQ", Sender.text("late"));
         messages.refresh();
 
-        run(request(DELETE, new Selection.Matching(MessageQuery.ALL, Optional.of(plan.asOf())), ""));
+        run(request(DELETE, new Selection.Matching(MessageQuery.ALL, Optional.of(plan.messages().asOf())), ""));
 
         assertThat(bodies("BOQ")).containsExactly("late");
         assertThat(auditedIds("deleted from BOQ, and kept on ORDERS.TRASH")).containsExactlyInAnyOrderElementsOf(ids);
@@ -90,7 +90,7 @@ class BulkJobsTest extends Incident {
 
     @Test
     void cancelEndsTheWaitOfARateLimit() throws Exception {
-        sender.put("BOQ", 3, i -> Sender.text("order " + i));
+        sender.put("BOQ", 3, i -> Sender.jms("ORDERS", "", "order " + i));
         JobStatus job = jobs.start(new JobRequest(RESEND, EVERYTHING, "", 0, 0.001, false, false), OPERATOR);
         await().until(() -> jobs.status(job.id()).done() == 1);
 

@@ -100,7 +100,9 @@ final class CorpusOperator {
         // Orders do not come back from a move or a resend, so those take few.
         boolean limited = step == Step.MOVE || step == Step.RESEND || listed.size() > present.size() / 4;
         int most = limited || random.nextBoolean() ? 1 + random.nextInt(3) : 0;
-        List<Order> meant = listed.subList(0, most == 0 ? listed.size() : Math.min(most, listed.size()));
+        List<Order> meant = listed.stream()
+                .filter(order -> query.query().port().isEmpty() || FailedCorpus.hasOrigin(order))
+                .limit(most == 0 ? listed.size() : most).toList();
         switch (step) {
             case EXPORT -> export(selection, listed);
             case DRY_RUN -> run(new JobRequest(Action.DELETE, selection, "", most, 0, true, false), meant);

@@ -131,7 +131,7 @@ class FailureGroupsTest extends Incident {
         Path noDirectory = Files.createFile(directory.resolve("file"));
         restartConsole(noDirectory, noDirectory);
         stoppedPort("ORDERS");
-        sender.put("BOQ", Sender.text("a"),
+        sender.put("BOQ", Sender.jms("ORDERS", "", "a"),
                 Sender.jms("ORDERS", "<backstop_exception>shop.Problem</backstop_exception>", "b"));
 
         assertThat(list(MessageQuery.ALL)).extracting(row -> row.cause().title())

@@ -113,20 +113,20 @@ class OriginRuleTest extends Incident {
     }
 
     @Test
-    void aFailureOnAQueueThatNowBacksOutElsewherePreventsTheGuess() throws Exception {
+    void aFailureOnAQueueThatNowBacksOutElsewhereLeavesNoTarget() throws Exception {
         startedPort("REFUNDS", 5);
         stoppedPort("RETURNS");
         sender.put("REFUNDS", Sender.text("a refund"));
         awaitDepth("SHARED", 1);
-        sender.put("SHARED", Sender.text("unrecorded"));
+        sender.put("SHARED", Sender.text("unrecorded"), Sender.jms("RETURNS", "", "a return"));
         queueManager.mqsc("ALTER QLOCAL(REFUNDS) BOQNAME(BOQ)");
         advance(Duration.ofMinutes(1));
         List<FailedMessage> rows = list(MessageQuery.ALL);
 
         assertThat(rows).extracting(FailedMessage::origin, FailedMessage::resendTarget)
-                .containsExactlyInAnyOrder(tuple("REFUNDS", ""), tuple("", "RETURNS"));
+                .containsExactlyInAnyOrder(tuple("REFUNDS", ""), tuple("", ""), tuple("RETURNS", "RETURNS"));
         assertThat(jobs.plan(RESEND_ALL, OPERATOR).assumed()).isOne();
-        rows.stream().filter(row -> row.resendTarget().isEmpty()).forEach(row ->
+        rows.stream().filter(row -> row.origin().equals("REFUNDS")).forEach(row ->
                 assertThatThrownBy(() -> resendThrough("LP.RETURNS", row)).hasMessageContaining("queue REFUNDS"));
     }
 

@@ -109,7 +109,7 @@ class OtherServersPortTest extends FleetIncident {
 
     @Test
     void itsFailedMessagesAreSearchedAndMovedButNoActionOnAllReachesThem() throws Exception {
-        sender.put("BOQ", 4, i -> Sender.text(i < 3 ? "wanted " + i : "other"));
+        sender.put("BOQ", 4, i -> Sender.jms("ORDERS", "", i < 3 ? "wanted " + i : "other"));
 
         await().untilAsserted(() -> assertThat(two.send("GET /failed-messages?port=LP.ORDERS&body=wanted"))
                 .contains("\"total\":3", "\"state\":\"DONE\""));
@@ -123,7 +123,7 @@ class OtherServersPortTest extends FleetIncident {
 
     @Test
     void aFailedMessageIsFoundByItsIdAloneAndItsJobIsResumed() throws Exception {
-        sender.put("BOQ", 2, i -> Sender.text("order " + i));
+        sender.put("BOQ", 2, i -> Sender.jms("ORDERS", "", "order " + i));
         assertThat(two.send("GET /failed-message?id=" + list(MessageQuery.ALL).get(0).id())).contains("order 0");
         JobStatus job = jobs.start(new JobRequest(Action.DELETE, EVERYTHING, "", 0, 0.001, false, true),
                 OPERATOR);

@@ -40,7 +40,7 @@ class ResendTest extends Incident {
     @Test
     void itStopsWhenItsFirstMessagesFailAgain() throws Exception {
         startedPort("ORDERS", 5);
-        sender.put("BOQ", 40, i -> Sender.text("stock " + i));
+        sender.put("BOQ", 40, i -> Sender.jms("ORDERS", "", "stock " + i));
 
         JobStatus job = run(request(RESEND, EVERYTHING, ""));
 
@@ -55,7 +55,7 @@ class ResendTest extends Incident {
     void itReportsWhatBecameOfEachMessageAndGoesOnPastScatteredFailures() throws Exception {
         fixed = true;
         startedPort("ORDERS", 5);
-        sender.put("BOQ", 40, i -> Sender.text((i % 8 == 7 ? "hopeless " : "stock ") + i));
+        sender.put("BOQ", 40, i -> Sender.jms("ORDERS", "", (i % 8 == 7 ? "hopeless " : "stock ") + i));
 
         JobStatus job = run(request(RESEND, EVERYTHING, ""));
 
@@ -70,7 +70,7 @@ class ResendTest extends Incident {
     void itStopsOnALaterRunOfFailuresAndCanBeResumed() throws Exception {
         fixed = true;
         startedPort("ORDERS", 5);
-        sender.put("BOQ", 112, i -> Sender.text((i < 12 ? "stock " : "hopeless ") + i));
+        sender.put("BOQ", 112, i -> Sender.jms("ORDERS", "", (i < 12 ? "stock " : "hopeless ") + i));
 
         JobStatus job = run(new JobRequest(RESEND, EVERYTHING, "", 0, 5, false, false));
 
@@ -114,7 +114,7 @@ class ResendTest extends Incident {
     @Test
     void itStopsWhenOneMessageStopsThePort() throws Exception {
         startedPort("ORDERS", 1);
-        sender.put("BOQ", 40, i -> Sender.text("stock " + i));
+        sender.put("BOQ", 40, i -> Sender.jms("ORDERS", "", "stock " + i));
 
         assertThat(run(request(RESEND, EVERYTHING, "")).state()).isEqualTo(JobState.STOPPED);
         assertThat(depth("BOQ")).isGreaterThanOrEqualTo(30);
@@ -135,7 +135,7 @@ class ResendTest extends Incident {
     @Test
     void aStoppedPortGetsEverythingAndTheJobSaysThatNothingWasChecked() throws Exception {
         stoppedPort("ORDERS");
-        sender.put("BOQ", 25, i -> Sender.withSharedId(Sender.text("order " + i)));
+        sender.put("BOQ", 25, i -> Sender.withSharedId(Sender.jms("ORDERS", "", "order " + i)));
         List<String> before = bodies("BOQ");
 
         JobStatus job = jobs.start(request(RESEND, EVERYTHING, ""), OPERATOR);

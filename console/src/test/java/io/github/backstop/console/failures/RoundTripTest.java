@@ -223,7 +223,7 @@ class RoundTripTest extends Incident {
                 resendUnaided(cell, row, other);
             } catch (PortRefusedException refusal) {
                 assertThat(row.port()).as(refusal.getMessage()).isEmpty();
-                assertThat(refusal).hasMessageContainingAll("RATES", cell.place() == Place.SHARED ? "PAY" : "RATES");
+                assertThat(refusal).hasMessageContaining("origin");
                 assertThat(moved()).isEqualTo(before);
                 assertThat(run(resendTo(ports.remove(0), ids(List.of(row)))).note()).isEmpty();
             }

@@ -84,7 +84,7 @@ class SharedJobsTest extends FleetIncident {
     void aKilledServersResendFinishesOnTheOtherWithEachMessageOnceAndEveryIdAudited() throws Exception {
         fixed = true;
         startedPort("ORDERS", 5);
-        sender.put("BOQ", 130, i -> Sender.text("order " + i));
+        sender.put("BOQ", 130, i -> Sender.jms("ORDERS", "", "order " + i));
         List<String> ids = list(MessageQuery.ALL).stream().map(FailedMessage::messageId).toList();
         freezeAfter = 33;
 
@@ -106,7 +106,7 @@ class SharedJobsTest extends FleetIncident {
         ListenerPortMXBean port = startedPort("ORDERS", 5);
         port.stop();
         Ports.awaitState("LP.ORDERS", "STOPPED");
-        sender.put("BOQ", 4, i -> Sender.text("order " + i));
+        sender.put("BOQ", 4, i -> Sender.jms("ORDERS", "", "order " + i));
         freezeAfter = 3;
         JobStatus job = second.jobs().start(new JobRequest(RESEND, EVERYTHING, "", 0, 2, false, false), OPERATOR);
         await().until(() -> transfers.get() == freezeAfter);
@@ -172,7 +172,8 @@ class SharedJobsTest extends FleetIncident {
         sender.put("BOQ", Sender.text("late"));
 
         end(second.jobs().start(
-                request(DELETE, new Selection.Matching(MessageQuery.ALL, Optional.of(plan.asOf())), ""), OPERATOR));
+                request(DELETE, new Selection.Matching(MessageQuery.ALL, Optional.of(plan.messages().asOf()),
+                        plan.messages().code()), ""), OPERATOR));
 
         assertThat(bodies("BOQ")).containsExactly("late");
     }

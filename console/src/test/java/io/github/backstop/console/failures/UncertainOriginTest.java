@@ -70,12 +70,12 @@ class UncertainOriginTest extends Incident {
     }
 
     @Test
-    void aSubscriberWhoseBackoutQueueIsUnknownPreventsTheGuessOnlyForAPublication() throws Exception {
+    void aSubscriberWhoseBackoutQueueIsUnknownIsACandidateOnlyForAPublication() throws Exception {
         stoppedPort("ORDERS");
         queueManager.mqsc("DEFINE SUB(FEED) TOPICSTR('NEWS') DEST(BOQ)");
-        sender.put("BOQ", Sender.text("order"));
+        sender.put("BOQ", Sender.jms("ORDERS", "", "order"));
         sender.publish("NEWS", Sender.text("news"));
-        assertThat(list(MessageQuery.ALL)).extracting(FailedMessage::resendTarget).containsOnly("ORDERS");
+        assertThat(list(MessageQuery.ALL)).extracting(FailedMessage::resendTarget).containsExactly("ORDERS", "");
 
         activate("NEWS", spec -> {
             subscribe(spec, "NEWS", "news");
@@ -111,7 +111,7 @@ class UncertainOriginTest extends Incident {
     }
 
     @Test
-    void aFailureOnAPortThatIsGonePreventsTheGuess() throws Exception {
+    void aFailureOnAPortThatIsGoneLeavesNoTarget() throws Exception {
         stoppedPort("ORDERS");
         sender.put("BOQ", Sender.text("news"));
         FailedMessage row = list(MessageQuery.ALL).get(0);

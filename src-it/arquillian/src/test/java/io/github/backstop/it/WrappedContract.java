@@ -193,7 +193,9 @@ abstract class WrappedContract extends InterceptorContract {
 
         assertThat(user.post("api/jobs/resend?queue=BULK.BOQ&body=two", login).body()).contains("\"total\":1");
         await().until(() -> !user.get("api/jobs", login).body().contains("RUNNING"));
-        assertThat(user.post("api/jobs/delete?queue=BULK.BOQ&confirm=1", login).body()).contains("\"total\":1");
+        String code = user.post("api/jobs/delete?queue=BULK.BOQ&dryRun=true", login).body()
+                .replaceFirst("(?s).*\"confirm\":\"([^\"]+)\".*", "$1");
+        assertThat(user.post("api/jobs/delete?queue=BULK.BOQ&confirm=" + code, login).body()).contains("\"total\":1");
         await().until(() -> texts("BULK.BOQ").isEmpty());
         assertThat(texts("BULK")).containsExactly("order two");
     }

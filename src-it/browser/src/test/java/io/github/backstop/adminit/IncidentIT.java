@@ -248,6 +248,9 @@ class IncidentIT {
         browser.click("#body button");
         browser.awaitText("#body pre", "d9 c5 e3", "RETURN 4711");
 
+        visit("confirm?verb=delete&port=LP.REFUNDS");
+        browser.awaitText("main", "Delete 1 message", "Left alone: 1 message of unknown origin on REFUNDS.BOQ");
+
         visit("messages?queue=REFUNDS.BOQ");
         browser.click(By.linkText("Resend all"));
         browser.awaitText("main", "The origin of 1 message is unknown", "(REFUNDS)", "(RETURNS)");

@@ -41,7 +41,7 @@ import org.openqa.selenium.Keys;
 @Tag("console")
 class SeveralServersIT {
 
-    private static final String RESEND = "confirm?verb=resend&port=LP.PAYMENTS";
+    private static final String RESEND = "confirm?verb=resend&queue=PAYMENTS.BOQ";
 
     private static Fleet fleet;
     private static Browser browser;
@@ -192,6 +192,7 @@ class SeveralServersIT {
             browser.visit(url(RESEND));
             assertThat(browser.texts("h1")).containsExactly("Resend 3,000 messages");
         });
+        browser.click("#origin [value='LP.PAYMENTS']"); // they were sent straight to the backout queue
         browser.type("[name=perSecond]", "100"); // leaves half a minute for the kill
         browser.click("[data-action=start-job]");
         String job = patiently().until(browser::url, address -> address.contains("job?id=")).replaceAll(".*=", "");

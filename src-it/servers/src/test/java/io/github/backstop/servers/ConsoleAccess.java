@@ -75,6 +75,13 @@ final class ConsoleAccess {
         return result.out();
     }
 
+    /** Deletes what a dry run has selected, and returns the job's id. */
+    String deleteFailed(String selection) throws InterruptedException {
+        String delete = "delete-failed --json " + selection;
+        String code = new JSONObject(run(delete + " --dry-run")).getString("confirm");
+        return new JSONObject(run(delete + " --confirm " + code)).getString("id");
+    }
+
     Result attempt(String command) throws InterruptedException {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         ByteArrayOutputStream err = new ByteArrayOutputStream();

@@ -75,9 +75,10 @@ abstract class ConsoleContract extends DeadLettersContract {
         assertThat(queues.texts("INVOICES.BOQ")).containsExactlyInAnyOrder("throw 1", "throw 2");
 
         JSONObject left = operator.json("api/failed-messages?group=" + poison + "&port=LP.INVOICES");
-        String delete = "delete-failed --port LP.INVOICES --group " + poison;
-        assertThat(operator.attempt(delete).exitCode()).isEqualTo(1);
-        String job = new JSONObject(operator.run(delete + " --confirm 2 --json")).getString("id");
+        String selection = "--port LP.INVOICES --group " + poison;
+        assertThat(operator.attempt("delete-failed " + selection).exitCode()).isEqualTo(1);
+        assertThat(operator.attempt("delete-failed --confirm 2 " + selection).exitCode()).isEqualTo(1);
+        String job = operator.deleteFailed(selection);
         assertThat(queues.depth("INVOICES.BOQ")).isZero();
         await().untilAsserted(() -> assertThat(operator.run("history --kind ACTION --job " + job))
                 .contains(USER, (String) left.query("/messages/0/messageId"),

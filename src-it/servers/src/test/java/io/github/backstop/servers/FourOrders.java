@@ -33,8 +33,8 @@ record FourOrders(ClientQueues queues, ConsoleAccess operator) {
                 .body()).contains("4");
         assertThat(bytes("IMPORTED")).isEqualTo(backedOut);
 
-        String baker = delete("--body-text Baker --confirm 1");
-        String clark = delete("--body-text Clark --confirm 1");
+        String baker = operator.deleteFailed("--body-text Baker");
+        String clark = operator.deleteFailed("--body-text Clark");
         assertThat(queues.texts(BACKOUT)).containsExactlyInAnyOrder(order("Adams"), order("Davis"));
         operator.run("job-undo " + clark);
         await().untilAsserted(() -> assertThat(queues.texts(BACKOUT))
@@ -42,12 +42,8 @@ record FourOrders(ClientQueues queues, ConsoleAccess operator) {
         operator.run("job-undo " + baker);
         await().untilAsserted(() -> assertThat(bytes(BACKOUT)).containsExactlyInAnyOrderElementsOf(backedOut));
 
-        await().until(() -> operator.attempt("delete-failed --port LP.INVOICES --confirm 4").exitCode() == 0);
+        operator.deleteFailed("--port LP.INVOICES");
         assertThat(queues.depth(BACKOUT)).isZero();
-    }
-
-    private String delete(String selection) throws InterruptedException {
-        return new JSONObject(operator.run("delete-failed --json " + selection)).getString("id");
     }
 
     /** Latin-1 has one character for each byte. */

@@ -47,11 +47,11 @@ public final class ProgressHeaders {
         headers.add(RELEASE, VERSION);
         if (answer instanceof JobStatus job) {
             headers.add(JOB, job.id());
-            headers.add(OUTCOME, outcome(job.state().name(), job.refused()));
+            headers.add(OUTCOME, outcome(job.state().name(), job.complete()));
             headers.add(NOTICE, notice("Job %s: %,d of %s.", job.id(), job.done(),
                     Format.count(job.total(), "message")));
         } else if (answer instanceof RedriveStatus redrive) {
-            headers.add(OUTCOME, outcome(redrive.state(), redrive.refused()));
+            headers.add(OUTCOME, outcome(redrive.state(), redrive.refused() == 0));
             if (redrive.state().equals("RUNNING")) {
                 headers.add(NOTICE, notice("%,d sent, %,d refused.", redrive.redriven(), redrive.refused()));
             }
@@ -84,7 +84,7 @@ public final class ProgressHeaders {
     private static void addPage(MessagePage page, MultivaluedMap<String, Object> headers) {
         JobState state = page.search().map(SearchProgress::state)
                 .orElse(page.freshness().indexing() ? JobState.RUNNING : JobState.DONE);
-        headers.add(OUTCOME, outcome(state.name(), 0));
+        headers.add(OUTCOME, outcome(state.name(), true));
         page.search().filter(search -> state != JobState.DONE || !search.problem().isEmpty())
                 .ifPresent(search -> headers.add(NOTICE,
                         notice("Search %s is %s: read %,d of %s. %s", search.id(), state, search.scanned(),
@@ -103,8 +103,8 @@ public final class ProgressHeaders {
         }
     }
 
-    private static String outcome(String state, int refused) {
-        return state.equals("RUNNING") ? "running" : state.equals("DONE") && refused == 0 ? "done" : "incomplete";
+    private static String outcome(String state, boolean complete) {
+        return state.equals("RUNNING") ? "running" : state.equals("DONE") && complete ? "done" : "incomplete";
     }
 
     @SuppressWarnings("AnnotateFormatMethod") // Error Prone's annotations are not a dependency

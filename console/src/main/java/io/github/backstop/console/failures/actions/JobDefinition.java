@@ -22,23 +22,23 @@ import java.util.UUID;
 /**
  * What does not change while a job runs.
  *
- * @param keep   for how long a delete can be undone; zero if it cannot
- * @param total  includes requested messages that were on no queue
- * @param ports  where its messages failed
- * @param actors the ports that a server needs to run it
+ * @param keep    for how long a delete can be undone; zero if it cannot
+ * @param ports   where its messages failed
+ * @param actors  the ports that a server needs to run it
+ * @param leftOut what it is known not to cover; usually empty
+ * @param code    of a dry run: confirms exactly its messages
  */
 record JobDefinition(String id, Action action, boolean dryRun, String operator, double perSecond,
         Duration keep, int total, Map<String, Integer> targets, List<String> ports, List<String> actors,
-        Instant started) {
+        Instant started, String leftOut, String code) {
 
     /** Returns a job without limits. */
     static JobDefinition ofAll(Action action, String operator, List<JobItem> items, Instant now) {
         return of(new JobRequest(action, new Selection.Matching(MessageQuery.ALL, Optional.empty()), "", 0, 0, false,
-                true), operator, Duration.ZERO, items.size(), items, now);
+                true), operator, Duration.ZERO, items, now);
     }
 
-    static JobDefinition of(JobRequest request, String operator, Duration keep, int total, List<JobItem> items,
-            Instant now) {
+    static JobDefinition of(JobRequest request, String operator, Duration keep, List<JobItem> items, Instant now) {
         Map<String, Integer> targets = new TreeMap<>();
         Set<String> ports = new TreeSet<>();
         Set<String> actors = new TreeSet<>();
@@ -52,25 +52,31 @@ record JobDefinition(String id, Action action, boolean dryRun, String operator, 
         boolean delete = request.action() == Action.DELETE;
         boolean keeps = delete && !request.dryRun() && !targets.isEmpty();
         return new JobDefinition(UUID.randomUUID().toString(), request.action(), request.dryRun(), operator,
-                request.perSecond(), keeps ? keep : Duration.ZERO, total, delete ? Map.of() : targets,
-                List.copyOf(ports), List.copyOf(actors), now.truncatedTo(ChronoUnit.MICROS));
+                request.perSecond(), keeps ? keep : Duration.ZERO, items.size(), delete ? Map.of() : targets,
+                List.copyOf(ports), List.copyOf(actors), now.truncatedTo(ChronoUnit.MICROS), "", "");
     }
 
     /** Returns the same job, for those who have a role on these ports. An empty name stands for all. */
     JobDefinition ofPorts(List<String> names) {
-        return new JobDefinition(id, action, dryRun, operator, perSecond, keep, total, targets, names, actors, started);
+        return new JobDefinition(id, action, dryRun, operator, perSecond, keep, total, targets, names, actors, started,
+                leftOut, code);
     }
 
     JobDefinition keeping(Duration period) {
         return new JobDefinition(id, action, dryRun, operator, perSecond, period, total, targets, ports, actors,
-                started);
+                started, leftOut, code);
     }
 
     /** The dead letters may be any application's, so the job counts as one of no known port too. */
     static JobDefinition ofRedrive(String port, double perSecond, String operator, List<JobItem> items, Instant now) {
         JobDefinition all = ofAll(Action.REDRIVE, operator, items, now);
         return new JobDefinition(all.id, all.action, false, operator, perSecond, Duration.ZERO, all.total, all.targets,
-                List.of("", port), List.of(port), all.started);
+                List.of("", port), List.of(port), all.started, "", "");
+    }
+
+    JobDefinition noting(String newLeftOut, String newCode) {
+        return new JobDefinition(id, action, dryRun, operator, perSecond, keep, total, targets, ports, actors, started,
+                newLeftOut, newCode);
     }
 
     boolean isRedriveOf(String port) {
@@ -97,10 +103,13 @@ record JobDefinition(String id, Action action, boolean dryRun, String operator, 
     /** @param undone whether the job {@code undoneBy} is under way, or has brought every message back */
     JobStatus status(JobPosition at, String server, boolean stored, String undoneBy, boolean undone) {
         boolean unfinished = at.state() != JobState.RUNNING && at.done() + at.gone() + at.refused() < total;
+        boolean complete = at.state() == JobState.DONE && at.done() == total && leftOut.isEmpty();
+        String note = (leftOut + ' ' + at.note()).strip();
         return new JobStatus(id, action, dryRun, operator, at.state(), total, at.done(), at.gone(), at.refused(),
-                targets, at.note(), started, at.ended(), at.processed(), at.failedAgain(),
+                targets, note, started, at.ended(), at.processed(), at.failedAgain(),
                 isResend() ? at.done() - at.processed() - at.failedAgain() : 0, server, ports,
                 stored && (unfinished || at.state() == JobState.INTERRUPTED),
-                at.keptUntil().filter(until -> action == Action.DELETE && !undone), at.keptUntil(), undoneBy);
+                at.keptUntil().filter(until -> action == Action.DELETE && !undone), at.keptUntil(), undoneBy,
+                complete, code);
     }
 }

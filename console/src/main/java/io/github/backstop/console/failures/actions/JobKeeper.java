@@ -117,7 +117,7 @@ final class JobKeeper implements AutoCloseable {
             List<JobItem> items = trash.toPurge(expired);
             JobDefinition job = JobDefinition.ofAll(Action.DELETE, OPERATOR, items, now)
                     .ofPorts(expired.definition().ports());
-            JobPosition start = JobPosition.start(job, items);
+            JobPosition start = JobPosition.start(0);
             database.transaction(connection -> stored.stopKeeping(connection, expired) && !items.isEmpty()
                     ? Optional.of(stored.create(connection, job, start, items)) : Optional.<StoredJobLog>empty())
                     .ifPresent(log -> local.startAndAwait(job, start, log));

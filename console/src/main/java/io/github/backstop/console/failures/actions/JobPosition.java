@@ -3,7 +3,6 @@ package io.github.backstop.console.failures.actions;
 
 import io.github.backstop.console.failures.JobState;
 import java.time.Instant;
-import java.util.List;
 import java.util.Optional;
 
 /**
@@ -18,21 +17,7 @@ record JobPosition(JobState state, int done, int gone, int refused, int processe
         String lastRefusal, Optional<Instant> ended, Optional<Instant> keptUntil, int next, int announcedUntil,
         int seen) {
 
-    static JobPosition start(JobDefinition job, List<JobItem> items) {
-        return start(job, items, "");
-    }
-
-    /** @param note what the job is known to leave out */
-    static JobPosition start(JobDefinition job, List<JobItem> items, String note) {
-        return start(job.total() - items.size(), 0, note);
-    }
-
-    static JobPosition start(int missing, int seen) {
-        return start(missing, seen, "");
-    }
-
-    private static JobPosition start(int missing, int seen, String note) {
-        return new JobPosition(JobState.RUNNING, 0, missing, 0, 0, 0, note, "", Optional.empty(), Optional.empty(),
-                0, 0, seen);
+    static JobPosition start(int seen) {
+        return new JobPosition(JobState.RUNNING, 0, 0, 0, 0, 0, "", "", Optional.empty(), Optional.empty(), 0, 0, seen);
     }
 }

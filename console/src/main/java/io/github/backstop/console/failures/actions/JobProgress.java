@@ -18,7 +18,6 @@ final class JobProgress {
 
     private final JobDefinition job;
     private final String operator;
-    private final String leftOut;
     private final Map<Integer, JobItem.Outcome> outcomes = new HashMap<>();
     private final Map<Heading, List<String>> audit = new LinkedHashMap<>();
     private JobState state = JobState.RUNNING;
@@ -41,8 +40,6 @@ final class JobProgress {
     JobProgress(JobDefinition job, JobPosition from, String operator) {
         this.job = job;
         this.operator = operator;
-        // A later run's note is about how the last one ended.
-        leftOut = from.announcedUntil() == 0 && from.state() == JobState.RUNNING ? from.note() : "";
         done = from.done();
         gone = from.gone();
         refused = from.refused();
@@ -153,7 +150,7 @@ final class JobProgress {
         int announcedUntil = Math.max(doubtUntil, next + coming.size());
         boolean keeps = !job.keep().isZero() && announcedUntil > 0;
         Checkpoint checkpoint = new Checkpoint(++revision, new JobPosition(state, done, gone, refused, processed,
-                failedAgain, ((leftOut + ' ' + note).strip() + ' ' + refusal).strip(), lastRefusal, ended,
+                failedAgain, (note + ' ' + refusal).strip(), lastRefusal, ended,
                 keeps ? Optional.of(now.plus(job.keep())) : Optional.empty(), next, announcedUntil, seen),
                 Map.copyOf(outcomes), actions(audit), actions(announced),
                 coming.stream().filter(item -> keeps && item.descriptor().isPresent()).toList());

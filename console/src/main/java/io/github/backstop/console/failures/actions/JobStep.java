@@ -2,6 +2,7 @@
 package io.github.backstop.console.failures.actions;
 
 import io.github.backstop.console.failures.FailedMessage;
+import io.github.backstop.console.failures.JobPlan;
 import io.github.backstop.console.failures.JobRequest;
 import io.github.backstop.console.failures.index.IndexedMessage;
 import io.github.backstop.console.failures.index.TrackedQueue;
@@ -88,8 +89,11 @@ record JobStep(JobRequest request, FailedMessage message, List<Source> possible,
         if (!possible.isEmpty()) {
             return possible.stream();
         }
-        return message.origin().isEmpty() ? queue.users().stream().map(user -> user.asSource(Source.Backout.HERE))
-                : Stream.of(new Source("", message.origin(), message.origin(), false, Source.Backout.UNKNOWN));
+        if (!message.origin().isEmpty()) {
+            return Stream.of(new Source("", message.origin(), message.origin(), false, Source.Backout.UNKNOWN));
+        }
+        return Stream.concat(Stream.of(JobPlan.ANYWHERE),
+                queue.users().stream().map(user -> user.asSource(Source.Backout.HERE)));
     }
 
     /**

@@ -72,7 +72,7 @@ final class KeptOriginal {
     private StoredJobLog create(List<JobItem> items) {
         try {
             return database.transaction(connection -> {
-                StoredJobLog log = stored.create(connection, job, JobPosition.start(job, items), items);
+                StoredJobLog log = stored.create(connection, job, JobPosition.start(0), items);
                 log.place(connection, position(false));
                 return log;
             });

@@ -158,14 +158,14 @@ final class NamedDeletes {
         }
         JobDefinition job = JobDefinition.ofAll(Action.DELETE, requester.name(), items, context.indexer().now())
                 .keeping(permanently ? Duration.ZERO : TrashQueues.period()).ofPorts(owners);
-        JobPosition start = JobPosition.start(job, items);
+        JobPosition start = JobPosition.start(0);
         JobStatus end = local.startAndAwait(job, start, runner.store(job, start, items));
         requireDone(end, found.queue().name(), permanently);
         return end;
     }
 
     private static void requireDone(JobStatus job, String queue, boolean permanently) {
-        if (job.state() == JobState.DONE && job.done() == job.total()) {
+        if (job.complete()) {
             return;
         }
         String result = "Job " + job.id() + " has deleted " + job.done() + " of " + Counted.messages(job.total());

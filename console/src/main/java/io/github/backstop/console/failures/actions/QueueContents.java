@@ -20,10 +20,12 @@ import io.github.backstop.fleet.internal.queues.PortDirectory;
 import io.github.backstop.fleet.internal.queues.PortRoute;
 import io.github.backstop.fleet.internal.queues.QueueSession;
 import io.github.backstop.fleet.internal.queues.SessionGroup;
+import io.github.backstop.port.internal.log.Counted;
 import io.github.backstop.port.internal.privacy.Privacy;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.Iterator;
+import java.util.NoSuchElementException;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -105,7 +107,7 @@ public final class QueueContents implements MessageContents {
         requester.requireOperator("export messages");
         Originals.require("export messages");
         checkFormat(format);
-        SelectedMessages selected = selector.select(selection, requester);
+        SelectedMessages selected = selector.select(selection, requester).confirmed(selection, 0);
         selected.rows().forEach(row -> requireMq(indexer.queueOf(row).reader().route(), "Export"));
         Originals.refuseIf(selected.rows().anyMatch(this::isHidden), "export it");
         int count = 0;
@@ -120,8 +122,10 @@ public final class QueueContents implements MessageContents {
                 }
             }
         }
-        if (!selected.leftOut().isEmpty()) {
-            throw new PortRefusedException(selected.leftOut()); // the file must not look complete
+        String gone = count == selected.count() ? ""
+                : Counted.messages(selected.count() - count) + " of " + selected.count() + " had left the queue. ";
+        if (!(gone + selected.leftOut()).isEmpty()) {
+            throw new PortRefusedException((gone + selected.leftOut()).strip()); // the file must not look complete
         }
         return count;
     }
@@ -162,6 +166,10 @@ public final class QueueContents implements MessageContents {
                     break;
                 }
                 audit.add(range.port(), verb + range.queue(), name.get().split("-", 2)[0]);
+            }
+            if (count == 0 && !range.messageId().isEmpty()) {
+                throw new NoSuchElementException("Message " + range.messageId() + " is not on queue " + range.queue()
+                        + ", or another consumer has it locked.");
             }
             return count;
         }

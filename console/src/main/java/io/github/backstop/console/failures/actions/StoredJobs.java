@@ -82,14 +82,13 @@ final class StoredJobs {
         }
         boolean asMove = job.action() == Action.UNDO || job.action() == Action.EDIT;
         Sql.update(connection, "insert into backstop_job (id, action, exact_action, dry_run, operator_name, "
-                + "acting_operator, per_second, keep_seconds, total, gone, targets, ports, actors, started_at, owner, "
-                + "server, seen) values (" + Sql.placeholders(17) + ")", job.id(),
+                + "acting_operator, per_second, keep_seconds, total, targets, ports, actors, started_at, owner, "
+                + "server, seen, left_out, code) values (" + Sql.placeholders(18) + ")", job.id(),
                 (asMove ? Action.MOVE : job.action()).name(), asMove ? job.action().name() : "", job.dryRun(),
-                job.operator(),
-                job.operator(), job.perSecond(), job.keep().toSeconds(), job.total(), start.gone(),
+                job.operator(), job.operator(), job.perSecond(), job.keep().toSeconds(), job.total(),
                 join(job.targets().entrySet().stream().map(target -> target.getValue() + " " + target.getKey())),
                 join(job.ports().stream()), join(job.actors().stream()), job.started(), owner, database.serverName(),
-                start.seen());
+                start.seen(), job.leftOut(), job.code());
         return new StoredJobLog(database, job.id(), owner, false);
     }
 
@@ -217,7 +216,7 @@ final class StoredJobs {
                 row.getString("operator_name"), row.getDouble("per_second"),
                 Duration.ofSeconds(row.getLong("keep_seconds")), row.getInt("total"), targets,
                 split(row.getString("ports")), split(row.getString("actors")),
-                Sql.instant(row, "started_at").orElseThrow());
+                Sql.instant(row, "started_at").orElseThrow(), row.getString("left_out"), row.getString("code"));
         boolean expired = row.getBoolean("expired");
         JobPosition position = new JobPosition(
                 expired && row.getBoolean("abandoned") ? JobState.INTERRUPTED

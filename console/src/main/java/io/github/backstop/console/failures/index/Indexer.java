@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -196,6 +197,30 @@ public final class Indexer implements AutoCloseable {
         Freshness own = freshness();
         return new Freshness(own.checkedAt(), own.indexing(), Stream.concat(own.warnings().stream(), query.fleet()
                 ? ports.borrowed().gaps().stream() : Warnings.ofPortsElsewhere(discovery.portsElsewhere())).toList());
+    }
+
+    /** Returns why the index may lack messages that the query means. Other ports and queues do not count. */
+    public List<String> gaps(MessageQuery query) {
+        List<TrackedQueue> meant = queues().stream().filter(queue -> mayHold(queue.queue(), query)).toList();
+        Predicate<String> concerned = port -> query.port().isEmpty() || query.port().equals(port);
+        if (!query.queue().isEmpty()) {
+            concerned = concerned.and(port -> meant.stream().flatMap(queue -> queue.queue().users().stream())
+                    .anyMatch(user -> user.port().equals(port)));
+        }
+        List<String> gaps = new ArrayList<>(Warnings.ofGaps(problem, discovery, meant, concerned, any -> false));
+        if (query.fleet() && query.queue().isEmpty()) {
+            gaps.addAll(ports.borrowed().gaps());
+        }
+        return gaps;
+    }
+
+    private static boolean mayHold(FailureQueue queue, MessageQuery query) {
+        boolean inPlace = switch (query.place()) {
+            case "BACKOUT" -> !queue.backoutUsers().isEmpty();
+            case "DEAD_LETTER" -> queue.isDeadLetterQueue();
+            default -> true;
+        };
+        return inPlace && (query.queue().isEmpty() || queue.hasName(query.queue()));
     }
 
     public Freshness freshness(Predicate<String> ports) {

@@ -20,8 +20,21 @@ final class Warnings {
     /** Names only these ports and their queues, because a user's role may cover no others. */
     static List<String> of(String indexProblem, QueueDiscovery discovery, List<TrackedQueue> all,
             Predicate<String> ports, Predicate<String> explained) {
-        List<TrackedQueue> queues = all.stream()
+        Stream<String> departures = usedBy(ports, all).stream().filter(queue -> queue.departed() > 0)
+                .map(queue -> "Another program has taken " + queue.departed() + " of the listed messages from "
+                        + queue.queue().name() + ". A search or a job finds out which.");
+        return Stream.concat(ofGaps(indexProblem, discovery, all, ports, explained).stream(), departures).toList();
+    }
+
+    private static List<TrackedQueue> usedBy(Predicate<String> ports, List<TrackedQueue> all) {
+        return all.stream()
                 .filter(queue -> queue.queue().users().stream().anyMatch(user -> ports.test(user.port()))).toList();
+    }
+
+    /** Returns those warnings that mean that a selection may lack messages. */
+    static List<String> ofGaps(String indexProblem, QueueDiscovery discovery, List<TrackedQueue> all,
+            Predicate<String> ports, Predicate<String> explained) {
+        List<TrackedQueue> queues = usedBy(ports, all);
         List<String> warnings = new ArrayList<>();
         if (!indexProblem.isEmpty()) {
             warnings.add("The queues could not be indexed: " + indexProblem);
@@ -39,9 +52,6 @@ final class Warnings {
         if (queues.stream().anyMatch(TrackedQueue::causesMissing)) {
             warnings.add("Some causes are missing because the journal was unavailable.");
         }
-        queues.stream().filter(queue -> queue.departed() > 0).forEach(queue -> warnings.add("Another program has taken "
-                + queue.departed() + " of the listed messages from " + queue.queue().name()
-                + ". A search or a job finds out which."));
         queues.stream().filter(queue -> queue.queue().isWrapped() && queue.size() >= PortRoute.WRAPPED_LIMIT)
                 .forEach(queue -> warnings.add("Only the first " + PortRoute.WRAPPED_LIMIT + " messages of "
                         + queue.queue().name() + " are shown, because it is behind a wrapped adapter."));

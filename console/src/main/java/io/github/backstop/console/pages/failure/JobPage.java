@@ -60,14 +60,17 @@ public record JobPage(Visit visit, JobStatus status, long newFailures, Map<Strin
     }
 
     public String state() {
-        return Format.label(status.state().name())
-                + (status.refused() > 0 ? ", " + Format.number(status.refused()) + " refused" : "");
+        String state = Format.label(status.state().name());
+        if (status.refused() > 0) {
+            return state + ", " + Format.number(status.refused()) + " refused";
+        }
+        return status.state() == JobState.DONE && !status.complete() ? state + ", incomplete" : state;
     }
 
     public String tone() {
         return switch (status.state()) {
             case RUNNING -> "info";
-            case DONE -> status.refused() + status.failedAgain() > 0 ? "warn" : "good";
+            case DONE -> status.complete() && status.failedAgain() == 0 ? "good" : "warn";
             case CANCELLED -> "idle";
             case STOPPED, FAILED, INTERRUPTED -> "bad";
         };

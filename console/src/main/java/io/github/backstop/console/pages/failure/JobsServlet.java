@@ -8,7 +8,9 @@ import io.github.backstop.console.failures.FailureGroup;
 import io.github.backstop.console.failures.JobPlan;
 import io.github.backstop.console.failures.JobRequest;
 import io.github.backstop.console.failures.RecentJobs;
+import io.github.backstop.console.failures.Requester;
 import io.github.backstop.console.failures.Selection;
+import io.github.backstop.console.pages.html.Format;
 import io.github.backstop.console.pages.html.Link;
 import io.github.backstop.console.pages.html.View;
 import io.github.backstop.console.pages.html.ViewServlet;
@@ -22,6 +24,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Bulk jobs: the question before one starts, its progress, and the list of recent ones. */
 @WebServlet({"/confirm", "/job", "/jobs"})
@@ -75,20 +80,39 @@ public class JobsServlet extends ViewServlet {
         if (matching != ids.isEmpty()) {
             throw new IllegalArgumentException("Select either messages, or a group or search.");
         }
-        Selection selection = matching ? new Selection.Matching(criteria.query(), Optional.empty())
-                : new Selection.Ids(ids);
-        // only a resend knows its targets yet; the others need just the count, as a delete does
-        Action planned = verb.equals("resend") ? Action.RESEND : Action.DELETE;
-        JobPlan plan = jobs.plan(new JobRequest(planned, selection, "", 0, 0, true, false), visit.requester());
-        List<String> warnings =
-                new ArrayList<>(matching ? criteria.groups(messages, false).freshness().warnings() : List.of());
-        if (!plan.leftOut().isEmpty()) {
-            warnings.add(plan.leftOut());
+        List<String> warnings = new ArrayList<>();
+        List<String> present = matching ? ids : stillThere(ids, warnings);
+        JobPlan plan = plan(verb, matching ? new Selection.Matching(criteria.query(), Optional.empty())
+                : new Selection.Ids(present), visit.requester());
+        if (!plan.messages().leftOut().isEmpty()) {
+            warnings.add(plan.messages().leftOut());
         }
         return new Confirmation(visit, verb, criteria, criteria.group(messages), plan, matching
-                ? criteria.confirmation().with("asOf", plan.asOf().toString()).with("scope", "fleet")
-                : Link.to("confirm").with("id", ids),
+                ? criteria.confirmation().with("asOf", plan.messages().asOf().toString()).with("scope", "fleet")
+                : Link.to("confirm").with("id", present),
                 verb.equals("delete") ? Optional.of(jobs.undoPeriod()) : Optional.empty(), warnings,
                 TargetNames.of(plan.targets().keySet(), fleet));
+    }
+
+    /** A colleague may have taken some of the ticked messages. */
+    private List<String> stillThere(List<String> ids, List<String> warnings) {
+        Set<String> found = messages.find(ids).flatMap(message -> Stream.of(message.id(), message.messageId()))
+                .collect(Collectors.toSet());
+        List<String> present = ids.stream().filter(found::contains).toList();
+        if (present.isEmpty() || present.size() == ids.size()) {
+            return ids;
+        }
+        warnings.add("Left out, because no longer on a backout or dead-letter queue: "
+                + Format.count(ids.size() - present.size(), "message") + " of your selection.");
+        return present;
+    }
+
+    private JobPlan plan(String verb, Selection selection, Requester requester) {
+        if (verb.equals("export")) {
+            return new JobPlan(jobs.preview(selection, requester), Map.of(), 0, 0, List.of());
+        }
+        // only a resend knows its targets yet; a move needs just the messages, as a delete does
+        Action planned = verb.equals("resend") ? Action.RESEND : Action.DELETE;
+        return jobs.plan(new JobRequest(planned, selection, "", 0, 0, true, false), requester);
     }
 }

@@ -53,6 +53,8 @@ record Migrations(List<String> versions) {
             new Column("backstop_job", "last_refusal", "varchar not null default ''"),
             new Column("backstop_job", "exact_action", "varchar not null default ''"),
             new Column("backstop_job", "undone_by", "varchar not null default ''"),
+            new Column("backstop_job", "left_out", "varchar not null default ''"),
+            new Column("backstop_job", "code", "varchar not null default ''"),
             new Column("backstop_job_item", "descriptor", "varchar not null default ''"),
             new Column("backstop_job_item", "seen", "integer not null default 0"));
 

@@ -16,6 +16,9 @@ create table if not exists backstop_job (
     ports           varchar not null,
     actors          varchar not null,
     started_at      timestamp with time zone not null,
+    -- what it is known not to cover, and for a dry run the code that confirms its messages
+    left_out        varchar not null default '',
+    code            varchar not null default '',
     -- who started or last resumed it
     acting_operator varchar not null,
     state           varchar not null default 'RUNNING',
