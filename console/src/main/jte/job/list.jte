@@ -6,8 +6,8 @@
 @template.layout.page(visit = page.visit(), title = "Jobs", section = "jobs", content = @`
   <div class="heading">
     <h1>Jobs</h1>
-    <p class="quiet">Recent resends, redrives, moves and deletes of all servers that share the journal. Older ones are
-      in the <a href="history?kind=ACTION">audit</a>.</p>
+    <p class="quiet">Recent resends, redrives, moves, deletes and edits of all servers that share the journal.
+      Older ones are in the <a href="history?kind=ACTION">audit</a>.</p>
   </div>
   <div id="live" class="card" data-part="jobs">
     @if(!page.problem().isEmpty())

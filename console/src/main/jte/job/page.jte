@@ -4,6 +4,7 @@
 @import io.github.backstop.console.pages.failure.JobPage
 @import io.github.backstop.console.pages.html.Format
 @import io.github.backstop.console.pages.html.Link
+@import io.github.backstop.console.privacy.Originals
 @param JobPage job
 !{JobStatus status = job.status();}
 @template.layout.page(visit = job.visit(), title = job.title(), section = "jobs", content = @`
@@ -19,6 +20,9 @@
               <button class="primary" data-action="resume-job" data-key="${status.id()}">Resume</button>
             @endif
             @if(job.mayUndo())<button data-action="undo-job" data-key="${status.id()}">Undo delete</button>@endif
+            @if(job.keepsOriginal() && Originals.areAllowed())
+              <a class="button" href="api/jobs/${status.id()}/original">Download the original</a>
+            @endif
             @if(job.mayCancel())<button data-action="cancel-job" data-key="${status.id()}">Cancel job</button>@endif
           </p>
         @endif
@@ -57,6 +61,7 @@
           @if(status.ended().isPresent())<dt>Ended</dt><dd>@template.part.time(status.ended().get())</dd>@endif
           <dt>Server</dt><dd id="server">${status.server()}</dd>
           @if(job.mayUndo())<dt>Undo until</dt><dd>@template.part.time(status.undoUntil().get())</dd>@endif
+          @if(job.keepsOriginal())<dt>Kept until</dt><dd>@template.part.time(status.keptUntil().get())</dd>@endif
           @if(!status.undoneBy().isEmpty())
             <dt>Undo</dt>
             <dd><a id="undone-by" href="${Link.to("job").with("id", status.undoneBy()).href()}">See its job</a></dd>

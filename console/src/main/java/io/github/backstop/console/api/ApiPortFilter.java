@@ -50,7 +50,8 @@ public class ApiPortFilter implements ContainerRequestFilter {
         return port != null ? guard.place(port, query(uri, "place")) : switch (method.getName()) {
             case "getSession", "getOpenApi", "getJournalStatus", "listPorts", "listJobs", "cancelSearch",
                     "listServers", "listFleetPorts" -> PortGuard.OWN_PORTS;
-            case "getJob", "cancelJob", "resumeJob", "undoJob" -> guard.job(uri.getPathParameters().getFirst("id"));
+            case "getJob", "cancelJob", "resumeJob", "undoJob", "downloadOriginal" ->
+                    guard.job(uri.getPathParameters().getFirst("id"));
             case "listHistory" -> guard.history(first(uri, "port"), first(uri, "job"));
             case "startPorts", "stopPorts", "retirePort", "listFailureGroups", "listFailedMessages",
                     "listWaitingMessages", "retryWaiting", "moveWaiting", "applySettings" ->

@@ -18,6 +18,7 @@ import io.github.backstop.console.failures.Requester;
 import io.github.backstop.console.failures.Selection;
 import io.github.backstop.console.privacy.Originals;
 import io.github.backstop.console.security.Caller;
+import io.github.backstop.fleet.internal.queues.MessageContent;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.servlet.http.HttpServletRequest;
@@ -121,8 +122,7 @@ public class FailedMessageResource {
         requester.requireOperator("download a message");
         Originals.require("download a message");
         MessageDetail detail = read(id, 0);
-        String name = detail.message().messageId().replaceAll("\\W", "-")
-                + (!binary && detail.content().isReadableText() ? ".txt" : ".bin");
+        String name = fileName(detail.message().messageId(), detail.content(), binary);
         if (binary || !TextBody.needsConversion(detail.content())) {
             return download(out -> contents.download(id, out, requester), name, detail.content().bodyLength());
         }
@@ -130,6 +130,28 @@ public class FailedMessageResource {
         contents.download(id, stored, requester);
         byte[] text = TextBody.toUtf8(stored.toByteArray(), detail.content());
         return download(out -> out.write(text), name, text.length);
+    }
+
+    @GET
+    @Path("jobs/{id}/original")
+    @Operation(summary = "Download the body that an edit has replaced, from the trash queue. For operators only.")
+    @APIResponse(responseCode = "200", description = "A text message as UTF-8, any other as it is.", content = @Content(
+            mediaType = MediaType.APPLICATION_OCTET_STREAM,
+            schema = @Schema(type = SchemaType.STRING, format = "binary")))
+    public Response downloadOriginal(@PathParam("id") String job,
+            @Parameter(description = "The stored bytes, also of a text message.")
+            @QueryParam("binary") @Accepts(ValueRule.FLAG) @DefaultValue("false") Boolean binary) throws IOException {
+        Requester requester = ConsoleApi.requester(request);
+        requester.requireOperator("download a message");
+        Originals.require("download a message");
+        MessageContent original = contents.readKept(job, requester);
+        byte[] body = binary || !TextBody.needsConversion(original) ? original.bytes()
+                : TextBody.toUtf8(original.bytes(), original);
+        return download(out -> out.write(body), fileName(original.id(), original, binary), body.length);
+    }
+
+    private static String fileName(String messageId, MessageContent content, boolean binary) {
+        return messageId.replaceAll("\\W", "-") + (!binary && content.isReadableText() ? ".txt" : ".bin");
     }
 
     @GET

@@ -24,6 +24,9 @@ public interface MessageContents {
     /** Streams the whole body. A refusal comes before the first byte. */
     void download(String id, OutputStream out, Requester requester) throws IOException;
 
+    /** Returns the original that an edit's job keeps on the trash queue, with its whole body. */
+    MessageContent readKept(String jobId, Requester requester) throws IOException;
+
     /** Streams a message file in the format {@code backstop} or {@code dmpmqmsg}, and returns the message count. */
     int export(Selection selection, String format, OutputStream out, Requester requester) throws IOException;
 

@@ -151,7 +151,7 @@ class OpenApiTest {
     }
 
     static Stream<Route> jsonRoutes() {
-        return Route.except("getOpenApi", "downloadBody", "exportFailedMessages");
+        return Route.except("getOpenApi", "downloadBody", "downloadOriginal", "exportFailedMessages");
     }
 
     private Http ask(Route route) {

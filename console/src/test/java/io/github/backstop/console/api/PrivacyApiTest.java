@@ -60,7 +60,7 @@ class PrivacyApiTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"downloadBody", "exportFailedMessages", "editAndResend"})
+    @ValueSource(strings = {"downloadBody", "downloadOriginal", "exportFailedMessages", "editAndResend"})
     void masksRefuseWhatNeedsTheOriginal(String route) throws Exception {
         rules.set("mask card-numbers");
 

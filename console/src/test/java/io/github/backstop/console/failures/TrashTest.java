@@ -10,12 +10,14 @@ import com.ibm.mq.MQException;
 import com.ibm.mq.MQMessage;
 import com.ibm.mq.constants.CMQC;
 import io.github.backstop.console.failures.service.FailureServices;
+import io.github.backstop.console.testing.PrivacyRules;
 import io.github.backstop.dlq.move.QueueCursor;
 import io.github.backstop.fleet.internal.journal.Journal;
 import io.github.backstop.fleet.internal.journal.Sql;
 import io.github.backstop.fleet.internal.member.TestServer;
 import io.github.backstop.fleet.internal.queues.Action;
 import io.github.backstop.port.management.ListenerPortMXBean;
+import io.github.backstop.ra.server.Ports;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
@@ -25,6 +27,7 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -36,6 +39,8 @@ class TrashTest extends Incident {
     private static final int REPORTS = CMQC.MQRO_COA | CMQC.MQRO_COD | CMQC.MQRO_EXPIRATION | CMQC.MQRO_PASS_CORREL_ID;
     private static final int TENTHS = 6000;
 
+    @RegisterExtension
+    final PrivacyRules rules = new PrivacyRules();
     private TestServer console;
 
     private enum Route {
@@ -148,6 +153,24 @@ class TrashTest extends Incident {
     }
 
     @Test
+    void aManagedSubscriptionsTrashIsNamedAfterItsBackoutQueue() throws Exception {
+        queueManager.mqsc("DEFINE QLOCAL(NEWS.BOQ)\nDEFINE QLOCAL(NEWS.BOQ.TRASH)\n"
+                + "ALTER QMODEL(SYSTEM.DURABLE.MODEL.QUEUE) BOTHRESH(1) BOQNAME(NEWS.BOQ)");
+        activate("NEWS", spec -> {
+            subscribe(spec, "news", "shop");
+            spec.setMaximumRetries("5");
+        });
+        Ports.awaitState("LP.NEWS", "STARTED");
+        sender.publish("news", Sender.text("headline"));
+        awaitDepth("NEWS.BOQ", 1);
+
+        JobStatus delete = run(request(DELETE, EVERYTHING, ""));
+
+        assertThat(bodies("NEWS.BOQ.TRASH")).containsExactly("headline");
+        assertThat(end(jobs.undo(delete.id(), OPERATOR)).done()).isOne();
+    }
+
+    @Test
     void aPortDeletesNeitherAnotherApplicationsDeadLetterNorOneOfTwoWithAnId() throws Exception {
         MQMessage foreign = Sender.dead(2053, "OTHER", "", 0, Sender.text("not ours"));
         MQMessage twin = Sender.withSharedId(Sender.text("second"));
@@ -244,8 +267,24 @@ class TrashTest extends Incident {
         assertThat(jobs.status(job)).extracting(JobStatus::action, JobStatus::state, JobStatus::resumable)
                 .containsExactly(Action.EDIT, JobState.DONE, false);
         assertThatThrownBy(() -> jobs.undo(job, OPERATOR)).hasMessageContaining("cannot be undone");
+        assertThat(console.send("GET /jobs/" + job + "/original")).isEqualTo("200 wrong");
         advance(Duration.ofHours(73));
         awaitDepth(TRASH, 0);
+        assertThat(console.send("GET /jobs/" + job + "/original")).startsWith("404");
+    }
+
+    @Test
+    void anOriginalIsAsConfidentialAsItsPort() throws Exception {
+        System.setProperty(EDIT, "true");
+        sender.put("BOQ", Sender.jms("ORDERS", "", "secret"));
+        String job = jobs.editAndResend(list(MessageQuery.ALL).get(0).id(), new byte[] {'x'}, "ORDERS", false, OPERATOR)
+                .job();
+
+        assertThatThrownBy(() -> contents.readKept(job, VIEWER)).isInstanceOf(SecurityException.class);
+        rules.set("allow originals\nhide port LP.ORDERS");
+        assertThatThrownBy(() -> contents.readKept(job, OPERATOR)).isInstanceOf(SecurityException.class);
+        rules.set("allow originals\nhide port LP.REFUNDS");
+        assertThat(contents.readKept(job, OPERATOR).bytes()).asString(StandardCharsets.UTF_8).isEqualTo("secret");
     }
 
     private static MQMessage order(Route route) {

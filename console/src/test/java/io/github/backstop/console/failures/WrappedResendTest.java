@@ -2,6 +2,7 @@
 package io.github.backstop.console.failures;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.github.backstop.console.api.model.Setting;
@@ -19,6 +20,7 @@ import javax.management.MBeanServer;
 import javax.management.MBeanServerFactory;
 import javax.management.ObjectName;
 import javax.management.StandardMBean;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -46,6 +48,28 @@ class WrappedResendTest {
             assertThat(job.state()).isEqualTo(end);
             assertThat(job.done()).isBetween(leastDone, mostDone);
             assertThat(job.failedAgain()).isEqualTo(Math.min(failing, job.done()));
+        }
+    }
+
+    @Test
+    void onlyAPermanentDeletePasses(@TempDir Path directory) throws Exception {
+        MBeanServer jmx = MBeanServerFactory.newMBeanServer();
+        WrappedPort port = new WrappedPort(0, "");
+        jmx.registerMBean(new StandardMBean(port, ListenerPortMXBean.class, true),
+                new ObjectName("io.github.backstop:type=ListenerPort,name=\"LP\""));
+        try (Journal journal = Journal.inDirectory(directory, jmx);
+                FailureServices services = new FailureServices(jmx, journal, directory, Instant::now)) {
+            BulkJobs jobs = services.jobs();
+            JobRequest all = Incident.request(Action.DELETE, Incident.EVERYTHING, "");
+            assertThatThrownBy(() -> jobs.start(all, Incident.OPERATOR)).hasMessageContaining("wrapped adapter");
+            assertThatThrownBy(() -> jobs.deleteOfPort("LP", "BACKOUT", "ID:100", false, Incident.OPERATOR))
+                    .isInstanceOf(NoTrashException.class);
+            assertThat(port.backedOut).hasSize(30);
+
+            jobs.deleteOfPort("LP", "BACKOUT", "ID:100", true, Incident.OPERATOR);
+            assertThat(port.backedOut).hasSize(29).doesNotContain("ID:100");
+            jobs.start(all.withPermanently(true), Incident.OPERATOR);
+            await().until(port.backedOut::isEmpty);
         }
     }
 

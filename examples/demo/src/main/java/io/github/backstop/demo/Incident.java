@@ -25,6 +25,7 @@ final class Incident implements Story {
     static final List<String> SUGGESTIONS = List.of(
             "Resend the messages that failed in ShopDatabase.save. The database is back, so they succeed.",
             "Resend another cause, and see its messages fail again.",
+            "Delete some messages, and undo that on the job's page.",
             "Search for ORD-1042, then read its JSON and its stack trace.",
             "Open a message of LP.STOCK and choose the EBCDIC code page 37.",
             "Move the poison message that stopped LP.ORDERS, then start the port.");

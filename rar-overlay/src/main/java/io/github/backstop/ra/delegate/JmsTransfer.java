@@ -63,7 +63,7 @@ final class JmsTransfer {
 
     String delete(LimitedFactory factory, Order order) throws JMSException {
         inTransaction(factory, order, session -> order.from.only(session, order.messageId));
-        return "was deleted from queue " + order.from.queue();
+        return "was deleted from queue " + order.from.queue() + ", permanently";
     }
 
     String skip(LimitedFactory factory, Order order) throws JMSException {

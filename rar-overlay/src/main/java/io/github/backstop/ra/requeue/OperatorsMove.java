@@ -35,7 +35,7 @@ final class OperatorsMove {
     }
 
     String delete() throws MQException {
-        return done(open.delete(), "was deleted from queue " + queue);
+        return done(open.delete(), "was deleted from queue " + queue + ", permanently");
     }
 
     String skip() throws MQException {

@@ -37,7 +37,8 @@ class OperatorIT {
 
     @Deployment(testable = false)
     static EnterpriseArchive application() {
-        queues = TestQueues.start("DEFINE QLOCAL(NIGHT) BOQNAME(NIGHT.BOQ)\nDEFINE QLOCAL(NIGHT.BOQ)\n");
+        queues = TestQueues.start("DEFINE QLOCAL(NIGHT) BOQNAME(NIGHT.BOQ)\nDEFINE QLOCAL(NIGHT.BOQ)\n"
+                + "DEFINE QLOCAL(NIGHT.TRASH)\n");
         return TestApplication.withAdapterInside("operator-it",
                 List.of(TestQueues.connected(PortSpec.scripted(PORT), queues)));
     }
@@ -117,6 +118,7 @@ class OperatorIT {
         await().until(() -> port.state().equals("STOPPED") && texts(PORT).size() == 1);
 
         assertThat(run(operator, "delete", PORT, id)).as(err.toString()).isZero();
+        assertThat(texts("NIGHT.TRASH")).contains("throw it");
         assertThat(run(operator, "delete", PORT, id)).as("it has gone").isEqualTo(1);
         assertThat(err.toString()).contains("it is not on queue NIGHT");
         startsAndEmptiesTheQueue();

@@ -193,9 +193,11 @@ abstract class WrappedContract extends InterceptorContract {
 
         assertThat(user.post("api/jobs/resend?queue=BULK.BOQ&body=two", login).body()).contains("\"total\":1");
         await().until(() -> !user.get("api/jobs", login).body().contains("RUNNING"));
-        String code = user.post("api/jobs/delete?queue=BULK.BOQ&dryRun=true", login).body()
+        assertThat(user.post("api/jobs/delete?queue=BULK.BOQ&dryRun=true", login).body()).contains("wrapped adapter");
+        String delete = "api/jobs/delete?queue=BULK.BOQ&permanently=true";
+        String code = user.post(delete + "&dryRun=true", login).body()
                 .replaceFirst("(?s).*\"confirm\":\"([^\"]+)\".*", "$1");
-        assertThat(user.post("api/jobs/delete?queue=BULK.BOQ&confirm=" + code, login).body()).contains("\"total\":1");
+        assertThat(user.post(delete + "&confirm=" + code, login).body()).contains("\"total\":1");
         await().until(() -> texts("BULK.BOQ").isEmpty());
         assertThat(texts("BULK")).containsExactly("order two");
     }

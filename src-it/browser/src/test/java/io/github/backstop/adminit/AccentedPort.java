@@ -33,6 +33,7 @@ final class AccentedPort {
         this.queueManager = queueManager;
         queueManager.mqsc("""
                 DEFINE QLOCAL(%1$s.BOQ)
+                DEFINE QLOCAL(%1$s.TRASH)
                 DEFINE QLOCAL(%1$s) BOTHRESH(1) BOQNAME(%1$s.BOQ)
                 """.formatted(QUEUE));
     }

@@ -34,6 +34,7 @@ final class Incident {
         EmbeddedQueueManager queueManager = installation.queueManager();
         QUEUES.forEach(queue -> queueManager.mqsc("""
                 DEFINE QLOCAL(%1$s.BOQ)
+                DEFINE QLOCAL(%1$s.TRASH)
                 DEFINE QLOCAL(%1$s) BOTHRESH(1) BOQNAME(%1$s.BOQ)
                 """.formatted(queue)));
         queueManager.mqsc("""

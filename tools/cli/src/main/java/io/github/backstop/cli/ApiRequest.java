@@ -28,7 +28,8 @@ record ApiRequest(String path, String form, boolean input, boolean streamed) {
             throw new UsageException(verb + " takes " + verb.operands() + ", and none of them may be empty");
         }
         if (verb.path().contains("{id}")) {
-            return new ApiRequest(verb.path().replace("{id}", PercentCode.segment(operands.get(0))), "", false, false);
+            return new ApiRequest(verb.path().replace("{id}", PercentCode.segment(operands.get(0)))
+                    + (wantsBytes(verb, parsed) ? "?binary=true" : ""), "", false, verb.writesFile());
         } else if (verb == Verb.PORTS && VerbOption.FLEET.value(parsed).isPresent()) {
             return new ApiRequest(Verb.FLEET.path() + "?missing=true", "", false, false);
         } else if (verb == Verb.RETIRE || verb == Verb.APPLY) {
@@ -73,11 +74,15 @@ record ApiRequest(String path, String form, boolean input, boolean streamed) {
         if (!ids.isEmpty() && !verb.startsJob()) {
             query.add(ids);
         }
-        if (verb == Verb.DOWNLOAD && parsed.matchedOptionValue("--binary", false)) {
+        if (wantsBytes(verb, parsed)) {
             query.add("binary=true");
         }
         return new ApiRequest(verb.path() + query, verb.startsJob() ? ids : "", verb == Verb.EDIT_RESEND,
                 verb.writesFile());
+    }
+
+    private static boolean wantsBytes(Verb verb, ParseResult parsed) {
+        return verb.writesBody() && parsed.matchedOptionValue("--binary", false);
     }
 
     private static ApiRequest forPort(Verb verb, ParseResult parsed, boolean json, List<String> operands) {

@@ -74,6 +74,18 @@ class DoctorTest {
     }
 
     @Test
+    void definesAMissingTrashQueueWithTheBackoutQueuesLimits() {
+        try (EmbeddedQueueManager mq = EmbeddedQueueManager.named("QM1")
+                .mqsc("DEFINE QLOCAL(A) BOQNAME(B)\nDEFINE QLOCAL(B) MAXDEPTH(77) MAXMSGL(5000)").start()) {
+            String definition = "DEFINE QLOCAL('A.TRASH') MAXMSGL(5000) MAXDEPTH(77)";
+            assertThat(CommandRun.on(mq, "doctor A").out()).contains(definition, "PROFILE('A.TRASH')");
+
+            mq.mqsc(definition);
+            assertThat(CommandRun.on(mq, "doctor A").out()).contains("trash queue A.TRASH").doesNotContain("'A.TRASH'");
+        }
+    }
+
+    @Test
     void saysWhenItAssumesMaximumRetries() {
         try (EmbeddedQueueManager mq = EmbeddedQueueManager.named("QM1").mqsc(QUEUES).start()) {
             assertThat(CommandRun.on(mq, "doctor IN").out()).contains("assuming maximumRetries=0", "--maximum-retries");

@@ -29,6 +29,7 @@ class ProductionProfileTest {
                     .doesNotContain("maximumRetries", "maxSequentialDeliveryFailures", "recoveryRetries");
         }
         assertThat(cell.written("production.mqsc")).contains("\nDEFINE QLOCAL('CLAIMS.IN.BACKOUT')",
+                "\nDEFINE QLOCAL('CLAIMS.IN.TRASH')", "SET AUTHREC PROFILE('CLAIMS.IN.TRASH')",
                 "\nALTER QLOCAL('CLAIMS.IN') BOQNAME('CLAIMS.IN.BACKOUT')\nALTER QLOCAL('CLAIMS.IN') BOTHRESH(0)\n");
 
         cell.migrate();

@@ -22,8 +22,10 @@ import io.github.backstop.fleet.internal.queues.QueueSession;
 import io.github.backstop.fleet.internal.queues.SessionGroup;
 import io.github.backstop.port.internal.log.Counted;
 import io.github.backstop.port.internal.privacy.Privacy;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.nio.ByteBuffer;
 import java.util.Iterator;
 import java.util.NoSuchElementException;
 import java.util.Optional;
@@ -99,6 +101,26 @@ public final class QueueContents implements MessageContents {
             if (!session.download(queue.readerName(), row.message().id(), out)) {
                 throw Selector.notFound(id);
             }
+        }
+    }
+
+    @Override
+    public MessageContent readKept(String jobId, Requester requester) throws IOException {
+        requester.requireOperator("download message bodies");
+        Originals.require("download message bodies");
+        JobItem kept = new Trash(ports, journal.database()).original(jobId);
+        Privacy privacy = Privacy.ofThisServer();
+        Originals.refuseIf(kept.port().isEmpty() ? privacy.hidesAnyPort() : privacy.hides(kept.port()), "download it");
+        try (QueueSession session = ports.open(ports.route(kept.actor(), kept.queueKey()), 0);
+                AuditTrail audit = audit(requester)) {
+            audit.add(kept.port(), "requested a download from " + kept.queue(), kept.messageId());
+            ByteArrayOutputStream body = new ByteArrayOutputStream();
+            MessageContent head = session.read(kept.source(), kept.name(), 0).orElse(null);
+            if (head == null || !session.download(kept.source(), kept.name(), body)) {
+                throw Trash.noOriginal(jobId);
+            }
+            return new MessageContent(kept.messageId(), head.headers(), head.format(), head.text(), head.ccsid(),
+                    head.charset(), head.bodyLength(), ByteBuffer.wrap(body.toByteArray()));
         }
     }
 

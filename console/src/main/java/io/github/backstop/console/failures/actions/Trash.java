@@ -2,6 +2,7 @@
 package io.github.backstop.console.failures.actions;
 
 import io.github.backstop.fleet.internal.journal.SharedDatabase;
+import io.github.backstop.fleet.internal.queues.Action;
 import io.github.backstop.fleet.internal.queues.Described;
 import io.github.backstop.fleet.internal.queues.FailureQueue;
 import io.github.backstop.fleet.internal.queues.PortDirectory;
@@ -13,6 +14,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NoSuchElementException;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -49,6 +51,16 @@ final class Trash {
             items.addAll(unmarked.toPurge(job.id(), others(job, other -> keptUntil(other).isAfter(keptUntil(job)))));
         }
         return numbered(items);
+    }
+
+    /** Returns where the original of an edit is. */
+    JobItem original(String job) {
+        return stored.find(job).filter(found -> found.definition().action() == Action.EDIT)
+                .flatMap(edit -> marked(job, item -> "").stream().findFirst()).orElseThrow(() -> noOriginal(job));
+    }
+
+    static NoSuchElementException noOriginal(String job) {
+        return new NoSuchElementException("Job " + job + " keeps no original. Only an edit does, until it is purged.");
     }
 
     private static Instant keptUntil(StoredJobs.Job job) {

@@ -92,6 +92,10 @@ public record JobPage(Visit visit, JobStatus status, long newFailures, Map<Strin
         return !isRunning() && status.undoUntil().filter(Instant.now()::isBefore).isPresent();
     }
 
+    public boolean keepsOriginal() {
+        return status.action() == Action.EDIT && status.keptUntil().isPresent();
+    }
+
     public boolean followsMessages() {
         return isResend(status);
     }

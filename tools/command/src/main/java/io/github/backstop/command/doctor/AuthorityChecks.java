@@ -45,6 +45,10 @@ final class AuthorityChecks {
         return options.required().contains(feature);
     }
 
+    boolean checks(Feature feature) {
+        return options.checked().contains(feature);
+    }
+
     /** Checks the objects that options name, and prints the grants that no open can test. */
     void checkNamedObjects() {
         options.objects().forEach((resource, names) -> names.forEach(name -> checkNamed(resource, name)));

@@ -4,9 +4,13 @@ package io.github.backstop.command.doctor;
 import com.ibm.mq.MQException;
 import com.ibm.mq.MQQueueManager;
 import com.ibm.mq.constants.CMQC;
+import io.github.backstop.connector.internal.authority.Authority;
+import io.github.backstop.connector.internal.authority.AuthorityProbe;
+import io.github.backstop.connector.internal.authority.Feature;
 import io.github.backstop.connector.internal.authority.Resource;
 import io.github.backstop.dlq.Reasons;
 import io.github.backstop.port.internal.log.Counted;
+import io.github.backstop.port.internal.origin.TrashName;
 import io.github.backstop.port.internal.status.QueueFill;
 import java.util.List;
 import java.util.Optional;
@@ -54,6 +58,9 @@ final class QueueChecks {
                 }
                 ports.run(name, queue);
                 backoutQueue(subject, queue, deadLetterQueue);
+                if (authorities.checks(Feature.ACTIONS)) {
+                    trashQueue(TrashName.of(name), queue);
+                }
             }
         }
         int needed = Math.min(longestInput + DEAD_LETTER_HEADER_LENGTH, LARGEST_MAXMSGL);
@@ -88,6 +95,26 @@ final class QueueChecks {
                 .filter(target -> target.name().equals(queue.name())).isPresent()) {
             report.accept(Finding.error(subject, "BOQNAME leads back to the queue itself", fix));
         }
+    }
+
+    /** Only a warning, because the console may have another name for it. */
+    private void trashQueue(String name, QueueAttributes input) {
+        String subject = Resource.TRASH.label() + " " + name;
+        if (new AuthorityProbe(manager, Resource.TRASH, name).reason(Authority.PUT) != CMQC.MQRC_UNKNOWN_OBJECT_NAME) {
+            report.accept(authorities.compare(subject, Resource.TRASH, name));
+            return;
+        }
+        QueueAttributes limits;
+        try {
+            limits = input.backoutQueue().isEmpty() ? input : QueueAttributes.read(manager, input.backoutQueue());
+        } catch (MQException reportedForTheBackoutQueue) {
+            limits = input;
+        }
+        QueueAttributes like = limits.isLocal() && limits.baseQueue().isEmpty() ? limits : input;
+        report.accept(Finding.warning(subject, "it does not exist, so the console can only delete permanently, unless "
+                + "backstop.messages.trashQueue names another",
+                Mqsc.define(name, like.maxLength()) + " MAXDEPTH(" + like.maxDepth() + ")",
+                authorities.grant(Resource.TRASH, name)));
     }
 
     private Optional<QueueAttributes> target(Resource resource, String name, int needed) {

@@ -6,6 +6,8 @@ import io.github.backstop.migration.plan.DestinationPlan;
 import io.github.backstop.migration.plan.PoolPlan;
 import io.github.backstop.migration.plan.PortPlan;
 import io.github.backstop.migration.plan.ServerPlan;
+import io.github.backstop.port.internal.origin.TrashName;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -41,6 +43,8 @@ final class ProductionQueues {
                 * Run each part on its queue manager, after the old server has stopped.
                 * Where a queue has a BOQNAME that you want to keep, first delete the two
                 * lines that name the new one. Give the port's user authority on that queue.
+                * The console keeps deleted messages on the TRASH queue. Give it the limits of
+                * the backout queue, and complete its grant with the port's user.
                 """);
         byManager.forEach((manager, commands) -> script.append("\n* Queue manager ").append(Quoting.line(manager))
                 .append(".\n").append(String.join("", commands)));
@@ -62,18 +66,24 @@ final class ProductionQueues {
     private static String commands(PortPlan port, Optional<DestinationPlan> destination) {
         if (port.activation().getOrDefault("destinationType", "").endsWith("Topic")) {
             return "* Port " + Quoting.line(port.name()) + " reads a topic: see docs/reference/topics.md.\n";
-        } else if (ProductionProfile.withoutRetryFor(port.activation()).isPresent()) {
-            return "* Port " + Quoting.line(port.name()) + " cannot use retryFor: keep a BOTHRESH of 2 or more.\n";
         }
         String queue = destination.map(one -> one.variables().containsKey("baseQueueName")
                         ? "${" + one.variables().get("baseQueueName").variable() + "}"
                         : one.properties().get("baseQueueName"))
                 .orElse(port.activation().getOrDefault("queueName", "?"));
         String backout = queue.substring(0, Math.min(queue.length(), LONGEST_NAME - SUFFIX.length())) + SUFFIX;
-        List<String> lines = List.of("DISPLAY QLOCAL('" + queue + "') BOTHRESH BOQNAME",
-                "DEFINE QLOCAL('" + backout + "') DEFPSIST(YES)",
-                "ALTER QLOCAL('" + queue + "') BOQNAME('" + backout + "')", "ALTER QLOCAL('" + queue
-                        + "') BOTHRESH(0)");
+        List<String> lines = new ArrayList<>();
+        if (ProductionProfile.withoutRetryFor(port.activation()).isPresent()) {
+            lines.add("* Port " + port.name() + " cannot use retryFor: keep a BOTHRESH of 2 or more.");
+        } else {
+            lines.addAll(List.of("DISPLAY QLOCAL('" + queue + "') BOTHRESH BOQNAME",
+                    "DEFINE QLOCAL('" + backout + "') DEFPSIST(YES)",
+                    "ALTER QLOCAL('" + queue + "') BOQNAME('" + backout + "')",
+                    "ALTER QLOCAL('" + queue + "') BOTHRESH(0)"));
+        }
+        lines.add("DEFINE QLOCAL('" + TrashName.of(queue) + "') DEFPSIST(YES)");
+        lines.add("* SET AUTHREC PROFILE('" + TrashName.of(queue) + "') OBJTYPE(QUEUE) PRINCIPAL('<user>') "
+                + "AUTHADD(GET,BROWSE,INQ,PUT,PASSALL)");
         boolean known = queue.matches("[\\w./%]{1,48}");
         return (known ? "" : "* Put in the queue of port " + Quoting.line(port.name()) + ", and remove the stars.\n")
                 + lines.stream().map(line -> (known ? "" : "* ") + Quoting.line(line) + "\n")

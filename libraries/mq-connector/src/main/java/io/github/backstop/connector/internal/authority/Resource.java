@@ -8,6 +8,7 @@ public enum Resource {
     ALIAS_TARGET("target of an input alias", "QUEUE"),
     BACKOUT("backout queue", "QUEUE"),
     DEAD_LETTER("dead-letter queue", "QUEUE"),
+    TRASH("trash queue", "QUEUE"),
     DESTINATION("destination queue", "QUEUE"),
     TOPIC("input topic", "TOPIC"),
     SUBSCRIPTION_QUEUE("subscription queue", "QUEUE"),
