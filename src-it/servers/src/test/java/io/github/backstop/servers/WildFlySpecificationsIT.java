@@ -56,6 +56,11 @@ class WildFlySpecificationsIT extends SpecificationsContract {
     }
 
     @Test
+    void aDefinedFactoryWithoutAnAddressIsRefused() throws Exception {
+        assertThat(get("queue?factory=hostless")).contains("inherits nothing from your adapter");
+    }
+
+    @Test
     void anUntrackedBrowserOutlastsItsTransaction() throws Exception {
         assertThat(get("committedBrowser?factory=untracked")).isEqualTo("seen");
     }

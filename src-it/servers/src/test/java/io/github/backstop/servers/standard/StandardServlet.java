@@ -30,6 +30,7 @@ import javax.naming.NamingException;
 @JMSConnectionFactoryDefinition(name = "java:app/jms/billing", resourceAdapter = "backstop", user = "billing",
         password = "pw", clientId = "invoices",
         properties = {"hostName=127.0.0.1", "port=#####", "ra.hostName=127.0.0.1", "ra.port=#####"})
+@JMSConnectionFactoryDefinition(name = "java:app/jms/hostless", resourceAdapter = "backstop", properties = "port=#####")
 public class StandardServlet extends HttpServlet {
     private static final long serialVersionUID = 1L;
 
@@ -68,6 +69,7 @@ public class StandardServlet extends HttpServlet {
             return switch (name) {
                 case "unshared" -> unshared;
                 case "untracked" -> InitialContext.<ConnectionFactory>doLookup("jms/untracked");
+                case "hostless" -> InitialContext.<ConnectionFactory>doLookup("java:app/jms/hostless");
                 default -> shared;
             };
         } catch (NamingException e) {
