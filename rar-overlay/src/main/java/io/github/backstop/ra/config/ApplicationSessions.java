@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.config;
 
-/** The rules that a connection factory applies to an application's sessions. */
+/** How many sessions an application may have open on one connection. */
 public enum ApplicationSessions {
-    /** Jakarta EE's: one session for each connection, and no local transactions. */
+    /** Jakarta EE's: one. */
     STRICT,
-    /** Traditional WebSphere's: several sessions, which may have local transactions outside a global one. */
+    /** Traditional WebSphere's: several. */
     WEBSPHERE
 }

@@ -24,7 +24,7 @@ final class BrowserHandle implements QueueBrowser {
         browsers = new PerSession<>(factory);
         binding.pin();
         selector = binding.call(lease -> browsers.get(lease).getMessageSelector());
-        removeReader = binding.addReader();
+        removeReader = binding.addReader(false);
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.github.backstop.ra.outbound;
 
 import io.github.backstop.ra.mq.MqFailure;
 import jakarta.jms.JMSException;
+import jakarta.jms.TransactionRolledBackException;
 import jakarta.resource.ResourceException;
 import jakarta.resource.spi.LocalTransaction;
 import jakarta.resource.spi.LocalTransactionException;
@@ -18,7 +19,14 @@ record LocalUnitOfWork(PhysicalConnection physical) implements LocalTransaction 
     @Override
     public void commit() throws ResourceException {
         try {
-            physical.commitLocal();
+            physical.exclusively(() -> {
+                if (physical.mode() != PhysicalConnection.Mode.LOCAL) {
+                    throw new TransactionRolledBackException("the connection has no local transaction: it has "
+                            + "returned to the pool, which rolled its work back");
+                }
+                physical.commitLocal();
+                return null;
+            });
         } catch (JMSException e) {
             throw new LocalTransactionException("not committed: " + MqFailure.of(e).text(), e);
         }

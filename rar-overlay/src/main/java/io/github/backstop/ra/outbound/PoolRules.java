@@ -71,6 +71,16 @@ interface PoolRules {
     /** Prepares a session's new lease. It may return the handle at once, or close the lease and throw. */
     default void adopt(Lease lease, Purpose purpose) throws JMSException { }
 
+    /** Prepares a lease that replaces one which the pool took back as soon as {@link #adopt} returned its handle. */
+    default void adoptUnreserved(Lease lease, ThreadTransaction transaction) throws JMSException {
+        adopt(lease, new Purpose(transaction, true, true));
+    }
+
+    /** Whether the pool has refused because it has ended before the applications that use it. */
+    default boolean hasShutDown(ResourceException refusal) {
+        return false;
+    }
+
     /** @param event tells the pool that the lease's handle is closed */
     default void returnHandle(Lease lease, Runnable event) {
         event.run();

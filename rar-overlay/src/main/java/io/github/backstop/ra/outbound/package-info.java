@@ -6,7 +6,8 @@
  * <li>The application holds {@code ConnectionHandle}, {@code SessionHandle}, {@code ContextHandle}, and the handles of
  * producers, consumers and browsers. {@code PerSession} reopens those on the client's session that is in use.
  * <li>{@code SessionBinding} runs each call in the thread's transaction. {@code SessionLeases} finds it a
- * {@code Lease}, which is the handle that the server sees. {@code LocalWork} has a session's own transaction.
+ * {@code Lease}, which is the handle that the server sees. {@code LocalWork} has a session's own transaction,
+ * and {@code Acknowledgements} what it has yet to acknowledge.
  * <li>{@code PoolRules} and its implementations say when each server's pool gets a handle back. On Payara,
  * {@code KeptHandle} and {@code KeptHandles} enlist a kept session, and notice the end of its bean.
  * <li>The server configures {@code BackstopManagedConnectionFactory}, and pools {@code ManagedMqConnection}.

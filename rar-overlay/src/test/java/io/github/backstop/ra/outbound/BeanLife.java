@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.ibm.mq.jakarta.jms.MQConnectionFactory;
 import com.ibm.msg.client.jakarta.wmq.WMQConstants;
-import io.github.backstop.ra.config.ApplicationSessions;
 import io.github.backstop.ra.outbound.OldBean.Action;
 import jakarta.jms.Connection;
 import jakarta.jms.IllegalStateException;
@@ -15,6 +14,7 @@ import jakarta.jms.Message;
 import jakarta.jms.QueueBrowser;
 import jakarta.jms.Session;
 import jakarta.jms.TransactionInProgressException;
+import jakarta.jms.TransactionRolledBackException;
 import java.util.ArrayList;
 import java.util.Enumeration;
 import java.util.List;
@@ -34,7 +34,6 @@ final class BeanLife implements AutoCloseable {
     private final Random random;
     private final Set<Kept> kept;
     private final boolean transacted;
-    private final boolean hasLocalTransactions;
     private final Connection plain;
     private final Session twinSession;
     private final Session observer;
@@ -44,15 +43,13 @@ final class BeanLife implements AutoCloseable {
     private Session session;
     private boolean global;
     private boolean uncommitted;
+    private boolean everCompleted;
 
-    BeanLife(OutboundFixture site, ApplicationSessions rules, boolean transacted, Set<Kept> kept, Random random)
-            throws JMSException {
+    BeanLife(OutboundFixture site, boolean transacted, Set<Kept> kept, Random random) throws JMSException {
         this.site = site;
         this.random = random;
         this.kept = kept;
         this.transacted = transacted;
-        hasLocalTransactions = transacted && rules == ApplicationSessions.WEBSPHERE;
-        site.managed.setApplicationSessions(rules.name());
         site.queueManager.mqsc("DEFINE QLOCAL(TWIN) REPLACE");
         MQConnectionFactory ibm = new MQConnectionFactory();
         ibm.setTransportType(WMQConstants.WMQ_CM_CLIENT);
@@ -88,7 +85,7 @@ final class BeanLife implements AutoCloseable {
         if (global) {
             site.container.begin();
         }
-        assertThat(session().getTransacted()).isEqualTo(global || hasLocalTransactions);
+        assertThat(session().getTransacted()).isEqualTo(global || transacted);
         Stream<Action> calls = Stream.generate(this::anyAction).limit(1 + random.nextInt(5));
         // receives come first in an XA branch, because it does not see its own sends as the twin's session does
         for (Action action : (global ? calls.sorted() : calls).toList()) {
@@ -115,7 +112,7 @@ final class BeanLife implements AutoCloseable {
         int number = random.nextInt(1000);
         String seen = twin.perform(action, number);
         assertThat(bean.perform(action, number)).as("%s, global=%s", action, global).isEqualTo(seen);
-        if (!global && !hasLocalTransactions) {
+        if (!global && !transacted) {
             twinSession.commit();
         } else if (!global && action.compareTo(Action.RECEIVE) >= 0 && !seen.isEmpty()) {
             uncommitted = true;
@@ -123,13 +120,14 @@ final class BeanLife implements AutoCloseable {
     }
 
     private void endSessionsTransaction(boolean commit) throws JMSException {
-        if (global || !hasLocalTransactions) {
+        if (global || !transacted) {
             assertThatThrownBy(() -> end(session, commit))
                     .isInstanceOf(global ? TransactionInProgressException.class : IllegalStateException.class);
         } else {
             end(session, commit);
             end(twinSession, commit);
             uncommitted = false;
+            everCompleted = true;
         }
     }
 
@@ -166,8 +164,12 @@ final class BeanLife implements AutoCloseable {
             }
         }
         if (!keepsSession && session != null) {
+            if (uncommitted && !everCompleted) {
+                assertThatThrownBy(session::close).isInstanceOf(TransactionRolledBackException.class);
+            }
             session.close();
             session = null;
+            everCompleted = false;
             if (uncommitted) {
                 twinSession.rollback();
                 uncommitted = false;

@@ -37,7 +37,7 @@ class ClientChannelTableFactoryTest {
     private void send() throws JMSException {
         ConnectionFactory factory = (ConnectionFactory) managed.createConnectionFactory(pool);
         try (Connection connection = factory.createConnection()) {
-            Session session = connection.createSession(true, Session.SESSION_TRANSACTED);
+            Session session = connection.createSession();
             session.createProducer(session.createQueue("OUT")).send(session.createTextMessage("by table"));
         }
     }

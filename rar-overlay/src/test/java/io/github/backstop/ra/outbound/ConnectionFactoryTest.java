@@ -53,7 +53,7 @@ class ConnectionFactoryTest {
 
     private void send(String body) throws JMSException {
         try (Connection connection = factory.createConnection()) {
-            Session session = connection.createSession(true, Session.SESSION_TRANSACTED);
+            Session session = connection.createSession();
             MessageProducer producer = session.createProducer(session.createQueue("OUT"));
             producer.send(session.createTextMessage(body));
         }
@@ -64,7 +64,7 @@ class ConnectionFactoryTest {
     }
 
     @Test
-    void withoutATransactionASendIsDoneAtOnceWhateverTheSessionWasAskedFor() throws Exception {
+    void withoutATransactionASendIsDoneAtOnce() throws Exception {
         send("one");
         assertThat(available()).isEqualTo(1);
     }
@@ -202,8 +202,8 @@ class ConnectionFactoryTest {
             forbidden(connection::stop);
             forbidden(() -> connection.createConnectionConsumer(session.createQueue("OUT"), null, null, 1));
             forbidden(() -> session.setMessageListener(message -> { }));
-            forbidden(session::commit);
-            forbidden(session::rollback);
+            assertThatThrownBy(session::commit).isInstanceOf(IllegalStateException.class);
+            assertThatThrownBy(session::rollback).isInstanceOf(IllegalStateException.class);
             forbidden(() -> consumer.setMessageListener(message -> { }));
         }
         try (JMSContext context = factory.createContext()) {

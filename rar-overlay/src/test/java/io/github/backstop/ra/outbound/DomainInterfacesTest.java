@@ -39,6 +39,7 @@ class DomainInterfacesTest extends OutboundFixture {
         QueueReceiver receiver = session.createReceiver(queue, "JMSPriority = 4");
         assertThat(receiver.getQueue()).isEqualTo(queue);
         assertThat(receiver.receive(60_000).getBody(String.class)).isEqualTo("low");
+        session.commit();
         assertThat(drain()).containsExactly("high");
         assertThatThrownBy(session::createTemporaryTopic).isInstanceOf(IllegalStateException.class);
         assertThatThrownBy(() -> session.unsubscribe("any")).isInstanceOf(IllegalStateException.class);

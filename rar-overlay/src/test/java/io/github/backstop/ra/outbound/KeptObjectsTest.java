@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
-import io.github.backstop.ra.config.ApplicationSessions;
 import io.github.backstop.ra.outbound.BeanLife.Kept;
 import jakarta.jms.Connection;
 import jakarta.jms.MessageConsumer;
@@ -22,40 +21,38 @@ import java.util.stream.Collectors;
 import javax.management.JMException;
 import javax.management.ObjectName;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Beans that keep JMS objects in fields, while the pool evicts its connections. */
 class KeptObjectsTest extends OutboundFixture {
-    @ParameterizedTest
-    @EnumSource(ApplicationSessions.class)
-    void aBeanSeesWhatItWouldOnIbmsFactory(ApplicationSessions rules) {
-        compare(rules, 0, 3);
+    @Test
+    void aBeanSeesWhatItWouldOnIbmsFactory() {
+        compare(0, 6);
     }
 
     @Tag("adapter")
-    @ParameterizedTest
-    @EnumSource(ApplicationSessions.class)
-    void manyMoreBeansSeeWhatTheyWouldOnIbmsFactory(ApplicationSessions rules) {
-        compare(rules, 3, 100);
+    @Test
+    void manyMoreBeansSeeWhatTheyWouldOnIbmsFactory() {
+        compare(6, 200);
     }
 
-    private void compare(ApplicationSessions rules, int firstSeed, int endSeed) {
+    private void compare(int firstSeed, int endSeed) {
         for (int seed = firstSeed; seed < endSeed; seed++) {
             Random random = new Random(new SplittableRandom(seed).nextLong());
             Set<Kept> kept = EnumSet.allOf(Kept.class);
             kept.removeIf(any -> random.nextInt(4) == 0);
             container.openHandle = TestContainer.OpenHandle.values()[seed % 3];
-            assertDoesNotThrow(() -> live(rules, kept, random), "seed " + seed + ", keeping " + kept);
+            assertDoesNotThrow(() -> live(kept, random), "seed " + seed + ", keeping " + kept);
             assertThat(container.openHandles()).isZero();
             queueManager.mqsc("CLEAR QLOCAL(OUT)\nCLEAR QLOCAL(TWIN)");
         }
     }
 
-    private void live(ApplicationSessions rules, Set<Kept> kept, Random random) throws Exception {
-        try (BeanLife life = new BeanLife(this, rules, random.nextInt(4) > 0, kept, random)) {
+    private void live(Set<Kept> kept, Random random) throws Exception {
+        try (BeanLife life = new BeanLife(this, random.nextInt(2) > 0, kept, random)) {
             if (random.nextInt(4) > 0) {
                 life.postConstruct();
             }
@@ -68,11 +65,11 @@ class KeptObjectsTest extends OutboundFixture {
 
     @Tag("adapter")
     @ParameterizedTest
-    @CsvSource({"STRICT, CONSUMER", "WEBSPHERE, CONNECTION"})
-    void aThousandRoundsLeaveNoSocketsOrObjects(ApplicationSessions rules, Kept last) throws Exception {
+    @CsvSource({"false, CONSUMER", "true, CONNECTION"})
+    void aThousandRoundsLeaveNoSocketsOrObjects(boolean transacted, Kept last) throws Exception {
         queueManager.mqsc("ALTER CHANNEL(SYSTEM.DEF.SVRCONN) CHLTYPE(SVRCONN) SHARECNV(1)");
         container.openHandle = TestContainer.OpenHandle.CLEANED_UP;
-        try (BeanLife life = new BeanLife(this, rules, true, EnumSet.range(Kept.CONNECTION, last), new Random(1))) {
+        try (BeanLife life = new BeanLife(this, transacted, EnumSet.range(Kept.CONNECTION, last), new Random(1))) {
             life.postConstruct();
             runUntilThePoolIsEmpty(life, 100);
             int sockets = wire.connections();

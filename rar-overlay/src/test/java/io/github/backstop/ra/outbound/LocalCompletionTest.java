@@ -2,11 +2,13 @@
 package io.github.backstop.ra.outbound;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.github.backstop.ra.outbound.PhysicalConnection.Mode;
 import jakarta.jms.Session;
 import jakarta.resource.spi.LocalTransaction;
+import jakarta.resource.spi.LocalTransactionException;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.FutureTask;
@@ -35,6 +37,20 @@ class LocalCompletionTest extends OutboundFixture {
         assertThat(inTurn.get(1).get()).as("uncommitted messages that the next call finds").isZero();
         inTurn.get(0).get();
         assertThat(drain()).isEmpty();
+    }
+
+    @Test
+    void aCommitWhoseWorkThePoolHasRolledBackFails() throws Exception {
+        Session session = factory.createConnection().createSession();
+        LocalTransaction local = container.last().getLocalTransaction();
+        local.begin();
+        local.commit(); // nothing was lost
+        local.begin();
+        send(session, "lost");
+        container.last().cleanup();
+
+        assertThatThrownBy(local::commit).isInstanceOf(LocalTransactionException.class)
+                .hasMessageContaining("rolled its work back");
     }
 
     private static FutureTask<Integer> blocked(Callable<Integer> work) {

@@ -16,6 +16,7 @@ import jakarta.jms.MessageConsumer;
 import jakarta.jms.Session;
 import jakarta.jms.TransactionInProgressException;
 import jakarta.jms.TransactionRolledBackException;
+import jakarta.jms.TransactionRolledBackRuntimeException;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.util.List;
@@ -27,7 +28,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Sessions as on traditional WebSphere, and the warning where they are not. */
+/** Transacted sessions outside the server's transactions. */
 class LocalTransactionTest extends OutboundFixture {
     private final AdapterLog log = new AdapterLog();
     private final ClassLoader original = Thread.currentThread().getContextClassLoader();
@@ -36,7 +37,6 @@ class LocalTransactionTest extends OutboundFixture {
     @BeforeEach
     void connect(TestInfo test) throws JMSException {
         enter(test.getTestMethod().orElseThrow().getName() + test.getDisplayName());
-        managed.setApplicationSessions("websphere");
         connection = factory.createConnection();
         connection.start();
     }
@@ -49,6 +49,11 @@ class LocalTransactionTest extends OutboundFixture {
     void leave() {
         Thread.currentThread().setContextClassLoader(original);
         log.close();
+    }
+
+    private void allowSeveralSessions() throws JMSException {
+        managed.setApplicationSessions("websphere");
+        connection = factory.createConnection();
     }
 
     private Session transacted() throws JMSException {
@@ -82,14 +87,13 @@ class LocalTransactionTest extends OutboundFixture {
 
         assertThat(drain()).containsExactly("committed");
         assertThat(logged("BSTP2502W")).hasSize(1);
-        assertThat(logged("BSTP2501W")).isEmpty();
     }
 
     @Test
     void aReceivedMessageReturnsUnlessItIsCommitted() throws Exception {
         send("order");
         assertThat(receive(transacted())).isNotNull();
-        connection.close();
+        assertThatThrownBy(connection::close).isInstanceOf(TransactionRolledBackException.class);
 
         try (JMSContext context = factory.createContext(JMSContext.SESSION_TRANSACTED)) {
             var consumer = context.createConsumer(context.createQueue("OUT"));
@@ -103,6 +107,7 @@ class LocalTransactionTest extends OutboundFixture {
 
     @Test
     void aConnectionHasSeveralSessionsAndClosesThemAll() throws Exception {
+        allowSeveralSessions();
         Session first = transacted();
         Session second = transacted();
         Session plain = connection.createSession();
@@ -111,7 +116,7 @@ class LocalTransactionTest extends OutboundFixture {
         send(plain, "plain");
         second.commit();
         assertThatThrownBy(plain::commit).isInstanceOf(IllegalStateException.class);
-        connection.close();
+        assertThatThrownBy(connection::close).isInstanceOf(TransactionRolledBackException.class);
 
         assertThat(container.openHandles()).isZero();
         assertThat(drain()).containsExactlyInAnyOrder("second", "plain");
@@ -119,6 +124,7 @@ class LocalTransactionTest extends OutboundFixture {
 
     @Test
     void sessionsThatShareAPooledConnectionDoNotCommitForEachOther() throws Exception {
+        allowSeveralSessions();
         container.begin();
         Session first = transacted();
         Session second = transacted();
@@ -169,6 +175,7 @@ class LocalTransactionTest extends OutboundFixture {
     @ValueSource(booleans = {true, false})
     void halfATransactionIsNeverCommitted(boolean connectionBreaks) throws Exception {
         Session session = transacted();
+        session.commit();
         send(session, "debit");
         if (connectionBreaks) {
             wire.cut();
@@ -186,27 +193,47 @@ class LocalTransactionTest extends OutboundFixture {
     }
 
     @Test
-    void aStrictFactoryWarnsEachApplicationOnceThatItIgnoresTheTransaction() throws Exception {
-        managed.setApplicationSessions(null);
-        container.begin();
-        try (JMSContext context = factory.createContext(JMSContext.SESSION_TRANSACTED)) {
-            context.createProducer().send(context.createQueue("OUT"), "in a global transaction");
-        }
-        container.commit();
+    void codeThatNeverCommitsLearnsOfItWhenItClosesAndIsLoggedOnce() throws Exception {
         for (String application : List.of("shop", "shop", "billing")) {
             enter(application);
-            try (Connection strict = factory.createConnection()) {
-                Session session = strict.createSession(true, 0);
-                send(session, application);
-                assertThatThrownBy(session::rollback).isInstanceOf(IllegalStateException.class);
-                assertThatThrownBy(strict::createSession).hasMessageContaining("applicationSessions=WEBSPHERE");
-            }
+            Session session = transacted();
+            send(session, application);
+            assertThatThrownBy(session::close).isInstanceOf(TransactionRolledBackException.class)
+                    .hasMessageContaining("transacted=false");
+            session.close();
+        }
+        JMSContext context = factory.createContext(JMSContext.SESSION_TRANSACTED);
+        context.createProducer().send(context.createQueue("OUT"), "forgotten");
+        assertThatThrownBy(context::close).isInstanceOf(TransactionRolledBackRuntimeException.class);
+
+        assertThat(container.openHandles()).isZero();
+        assertThat(drain()).isEmpty();
+        assertThat(logged("BSTP2502W")).extracting(line -> line.substring(10, line.indexOf(':')))
+                .containsExactly("application shop", "application billing");
+    }
+
+    @Test
+    void aSessionThatIsNeverCommittedOrClosedThrowsOnceItsWorkIsGone() throws Exception {
+        Session session = transacted();
+        send(session, "first call");
+        container.last().cleanup(); // as Liberty does at the end of a method
+
+        assertThatThrownBy(() -> send(session, "second call")).isInstanceOf(TransactionRolledBackException.class);
+    }
+
+    @Test
+    void aSessionWithoutWorkOfItsOwnClosesQuietly() throws Exception {
+        container.begin();
+        try (Session session = transacted()) {
+            send(session, "global");
+        }
+        container.commit();
+        try (Session session = transacted()) {
+            assertThat(session.createConsumer(session.createQueue("OUT"), "missing = 1").receiveNoWait()).isNull();
         }
 
-        assertThat(drain()).hasSize(4);
-        assertThat(logged("BSTP2501W")).allMatch(line -> line.contains("applicationSessions=WEBSPHERE"))
-                .extracting(line -> line.substring(10, line.indexOf(':')))
-                .containsExactly("application shop", "application billing");
+        assertThat(drain()).containsExactly("global");
+        assertThat(logged("BSTP2502W")).isEmpty();
     }
 
     @Test

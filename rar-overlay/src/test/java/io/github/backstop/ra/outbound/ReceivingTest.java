@@ -140,8 +140,9 @@ class ReceivingTest extends OutboundFixture {
         context.start();
         assertThat(consumer.receive(60_000)).isNotNull();
         context.recover();
+        assertThat(consumer.receive(60_000)).isNotNull();
         context.acknowledge();
-        assertThat(context.getSessionMode()).isEqualTo(JMSContext.AUTO_ACKNOWLEDGE);
+        assertThat(context.getSessionMode()).isEqualTo(JMSContext.CLIENT_ACKNOWLEDGE);
         assertThat(drain()).isEmpty();
     }
 

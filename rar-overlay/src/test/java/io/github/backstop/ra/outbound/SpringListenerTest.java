@@ -17,7 +17,7 @@ import org.springframework.jms.core.JmsTemplate;
 import org.springframework.jms.listener.DefaultMessageListenerContainer;
 import org.springframework.jms.listener.SessionAwareMessageListener;
 
-/** Spring's listener container on a factory with {@code applicationSessions=WEBSPHERE}. */
+/** Spring's listener container on a connection factory. */
 class SpringListenerTest extends OutboundFixture {
     private final List<String> seen = new CopyOnWriteArrayList<>();
     private final List<Throwable> setupFailures = new CopyOnWriteArrayList<>();
@@ -31,7 +31,6 @@ class SpringListenerTest extends OutboundFixture {
     @BeforeEach
     void configure() {
         queueManager.mqsc("DEFINE QLOCAL(BACKOUT)\nDEFINE QLOCAL(IN) BOTHRESH(3) BOQNAME(BACKOUT)");
-        managed.setApplicationSessions("WEBSPHERE");
         spring.setConnectionFactory(factory);
         spring.setDestinationName("IN");
         spring.setReceiveTimeout(100);
@@ -78,6 +77,7 @@ class SpringListenerTest extends OutboundFixture {
 
     @Test
     void concurrentConsumersShareOneConnection() {
+        managed.setApplicationSessions("WEBSPHERE");
         spring.setConcurrentConsumers(3);
         start("good");
 

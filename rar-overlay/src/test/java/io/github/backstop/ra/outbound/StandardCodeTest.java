@@ -100,7 +100,9 @@ class StandardCodeTest extends OutboundFixture {
         try (Connection connection = factory.createConnection()) {
             assertThatThrownBy(() -> connection.createSession(false, -1)).isInstanceOf(JMSException.class);
             connection.createSession(false, 0).close();
-            send(connection.createSession(true, -1), "sent");
+            Session transacted = connection.createSession(true, -1);
+            send(transacted, "sent");
+            transacted.commit();
         }
         assertThat(drain()).containsExactly("sent");
     }

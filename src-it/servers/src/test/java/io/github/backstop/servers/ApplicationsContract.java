@@ -226,8 +226,8 @@ abstract class ApplicationsContract extends OrderExampleContract {
     void aWebSphereFactoryHasLocalTransactionsOnSeveralSessions() throws Exception {
         backend.send("PROBE.TX", "returns");
 
-        assertThat(webSphere("abandon")).isEqualTo("done");
-        assertThat(webSphere("getAbandon")).isEqualTo("returns");
+        assertThat(webSphere("abandon")).contains("TransactionRolledBackException");
+        assertThat(webSphere("getAbandon")).contains("TransactionRolledBackException");
         assertThat(webSphere("twoSessions")).isEqualTo("done");
         assertThat(sent()).containsExactly("second");
         assertThat(backend.texts("PROBE.TX")).containsExactly("returns");
@@ -247,12 +247,12 @@ abstract class ApplicationsContract extends OrderExampleContract {
     }
 
     @Test
-    void aStrictFactoryWarnsTheApplicationOnceThatItIgnoresTheTransaction() throws Exception {
-        assertThat(webSphere("abandon?factory=jms/probe") + webSphere("abandon?factory=jms/probe"))
-                .isEqualTo("donedone");
+    void codeThatNeverCommitsGetsAnExceptionAndIsLoggedOnce() throws Exception {
+        assertThat(List.of(webSphere("abandon?factory=jms/probe"), webSphere("abandon?factory=jms/probe")))
+                .allMatch(answer -> answer.contains("TransactionRolledBackException"));
 
-        assertThat(sent()).containsExactly("abandoned", "abandoned");
-        await().untilAsserted(() -> assertThat(server.output()).containsOnlyOnce("BSTP2501W application websphere:"));
+        assertThat(sent()).isEmpty();
+        await().untilAsserted(() -> assertThat(server.output()).containsOnlyOnce("BSTP2502W application websphere:"));
     }
 
     @ParameterizedTest

@@ -106,7 +106,7 @@ public class MeteredBean implements MessageListener {
 
     private static void replyWithProducer(ConnectionFactory factory) throws JMSException {
         try (Connection connection = factory.createConnection()) {
-            Session session = connection.createSession(true, Session.SESSION_TRANSACTED);
+            Session session = connection.createSession();
             session.createProducer(session.createQueue("REPLIES")).send(session.createTextMessage("done"));
         }
     }

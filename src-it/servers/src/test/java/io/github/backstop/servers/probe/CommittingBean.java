@@ -15,7 +15,7 @@ import javax.naming.NamingException;
 public class CommittingBean implements MessageListener {
     @Override
     public void onMessage(Message request) {
-        try (Connection connection = InitialContext.<ConnectionFactory>doLookup("jms/websphere").createConnection()) {
+        try (Connection connection = InitialContext.<ConnectionFactory>doLookup("jms/probe").createConnection()) {
             Session session = connection.createSession(true, 0);
             session.createProducer(session.createQueue("PROBE.ECHO"))
                     .send(session.createTextMessage(request.getBody(String.class)));
