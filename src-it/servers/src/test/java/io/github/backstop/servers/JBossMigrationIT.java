@@ -103,9 +103,7 @@ class JBossMigrationIT {
                 .map(line -> line.substring("asadmin ".length()) + "\n").collect(Collectors.joining());
         Payara payara = new Payara();
         try (ServerProcess server = payara.launch(site)) {
-            payara.configure(site, site.write("deploy backstop.rar\n" + commands.replaceFirst(
-                    "(create-connector-connection-pool .*--property '?)(.*shop)", "$1applicationSessions=WEBSPHERE:$2")
-                    + DEPLOYMENTS, "install.asadmin"));
+            payara.configure(site, site.write("deploy backstop.rar\n" + commands + DEPLOYMENTS, "install.asadmin"));
             assertAllRun(server);
         }
     }
@@ -113,10 +111,8 @@ class JBossMigrationIT {
     @Test
     void onWildFly() throws Exception {
         migrateAndEdit();
-        String commands = output("wildfly.cli").replaceFirst("(.*connection-definitions=.*shop.*/config-properties=).*",
-                "$0\n$1applicationSessions:add(value=WEBSPHERE)");
         // both scripts add and activate the ports' adapter
-        commands = commands.replaceFirst(".*=backstop:activate", "")
+        String commands = output("wildfly.cli").replaceFirst(".*=backstop:activate", "")
                 + output("../desk/wildfly.cli").replaceFirst(".*=backstop:add.*", "");
         site.add("backstop-no-rar.ear");
         WildFly wildFly = new WildFly();
@@ -151,8 +147,7 @@ class JBossMigrationIT {
     }
 
     private ServerProcess liberty(String adapter) throws IOException {
-        site.write(output("liberty-server.xml").replaceFirst("(?s)jndiName=\"jms/shop\".*?<properties\\S+",
-                "$0 applicationSessions='WEBSPHERE'"), Liberty.SERVER + "server.xml");
+        site.write(output("liberty-server.xml"), Liberty.SERVER + "server.xml");
         site.move(OUTPUT + "apps", Liberty.SERVER + "apps");
         site.move("server.env", Liberty.SERVER + "server.env");
         site.move("backstop.rar", Liberty.SERVER + adapter);
@@ -186,7 +181,6 @@ class JBossMigrationIT {
                 .containsExactlyInAnyOrderElementsOf(texts));
     }
 
-    /** Leaves the last step, a property of the Spring listener's factory, to each server's test. */
     private void migrateAndEdit() throws Exception {
         assertThat(migrate(forwardWar(OLD_WEB_XML), "--ear=" + byNameJar("name"))).doesNotContain("runs on Payara")
                 .contains("raise that to 3.0", "write lookup in place of name");
@@ -197,8 +191,7 @@ class JBossMigrationIT {
                         KeyValue.class).write(site.directory().resolve("shop.war"));
         assertThat(migrate(forwardWar(RAISED_WEB_XML), "--ear=" + byNameJar("lookup"), "--ear=" + shop))
                 .contains("forward.war runs on Payara, WildFly, Liberty", "byname.jar runs on Payara, WildFly, Liberty")
-                .containsPattern("Refunds.class.* set applicationSessions=WEBSPHERE on its factory")
-                .doesNotContain("shop.war runs on");
+                .contains("shop.war runs on Payara, WildFly, Liberty");
         migrate(site.write(NO_TRANSACTION.formatted(queues.port()), "old/desk.xml"), "--ear=" + new Archive()
                 .classes("", AuditedOrders.class, Quotes.class, Answers.class)
                 .write(site.directory().resolve("desk.jar")));

@@ -10,9 +10,13 @@ import io.github.backstop.migration.internal.TargetServer;
 import io.github.backstop.migration.plan.Planner;
 import io.github.backstop.migration.plan.ServerPlan;
 import io.github.backstop.migration.write.AdapterJudge;
+import jakarta.ejb.Stateless;
+import jakarta.ejb.TransactionManagement;
+import jakarta.ejb.TransactionManagementType;
+import jakarta.jms.ConnectionFactory;
 import jakarta.jms.JMSContext;
 import jakarta.jms.JMSException;
-import jakarta.jms.QueueSession;
+import jakarta.jms.QueueConnection;
 import jakarta.jms.Session;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -46,21 +50,49 @@ class AdapterArchiveTest {
             connectionFactoryLookup=java:/jms/shop|transportType=BINDINGS|%s""".formatted(ADDRESS).lines().toList();
 
     static class Commits {
-        void end(QueueSession session) throws JMSException {
-            session.commit();
+        void send(QueueConnection connection) throws JMSException {
+            connection.createQueueSession(true, 0).commit();
         }
     }
 
-    static class RollsBack {
-        void end(JMSContext context) {
-            context.rollback();
+    static class Acknowledges {
+        void receive(ConnectionFactory factory) {
+            factory.createContext(JMSContext.CLIENT_ACKNOWLEDGE).acknowledge();
         }
     }
 
-    static class CommitsRows {
-        void end(Session session, Connection database) throws JMSException, SQLException {
+    static class AsksForNothing {
+        void send(QueueConnection connection, ConnectionFactory factory) throws JMSException {
+            connection.createQueueSession(false, 0).close();
+            factory.createContext(JMSContext.AUTO_ACKNOWLEDGE).close();
+        }
+    }
+
+    @Stateless
+    static class InContainerTransaction {
+        void send(QueueConnection connection) throws JMSException {
+            connection.createQueueSession(true, 0).close();
+        }
+    }
+
+    @Stateless
+    @TransactionManagement(TransactionManagementType.BEAN)
+    static class NeverCommits {
+        void send(QueueConnection connection) throws JMSException {
+            connection.createQueueSession(true, Session.AUTO_ACKNOWLEDGE).close();
+        }
+    }
+
+    static class NeverAcknowledges {
+        void receive(QueueConnection connection) throws JMSException {
+            connection.createSession(false, Session.CLIENT_ACKNOWLEDGE).close();
+        }
+    }
+
+    static class CommitsOnlyRows {
+        void send(ConnectionFactory factory, Connection database) throws SQLException {
+            factory.createContext(JMSContext.SESSION_TRANSACTED).close();
             database.commit();
-            session.close();
         }
     }
 
@@ -236,23 +268,20 @@ class AdapterArchiveTest {
     }
 
     @ParameterizedTest
-    @ValueSource(classes = {Commits.class, RollsBack.class})
-    void codeThatEndsASessionsTransactionIsCleanOnlyWithWebSpheresSessions(Class<?> code) throws IOException {
-        assertThat(migrateBeside(IBM, zip(code))).contains("set applicationSessions=WEBSPHERE");
+    @ValueSource(classes = {NeverCommits.class, NeverAcknowledges.class, CommitsOnlyRows.class})
+    void codeThatReliesOnAnIgnoredSessionModeIsNotClean(Class<?> code) throws IOException {
+        assertThat(migrateBeside(IBM, zip(code))).contains("neither commits nor acknowledges");
         assertThat(input.runsOn()).isEmpty();
 
         migrateBeside("", zip(code));
         assertThat(input.results()).isEqualTo(CLEAN);
     }
 
-    @Test
-    void springsJmsTransactionsCountAndADatabasesDoNot() throws IOException {
-        assertThat(migrateBeside(IBM, zip("context.xml",
-                "<bean class='org.springframework.jms.connection.JmsTransactionManager'/>")))
-                .contains("set applicationSessions=WEBSPHERE");
-
-        migrateBeside(IBM, zip(CommitsRows.class));
-        assertThat(input.results()).isEqualTo(CLEAN);
+    @ParameterizedTest
+    @ValueSource(classes = {Commits.class, Acknowledges.class, AsksForNothing.class, InContainerTransaction.class})
+    void codeThatSettlesItsSessionsOrNeedNotIsClean(Class<?> code) throws IOException {
+        assertThat(migrateBeside(IBM, zip(code))).doesNotContain("neither commits nor acknowledges");
+        assertThat(input.runsOn()).hasSize(3);
     }
 
     private String migrateBeside(String adapter, byte[] library) throws IOException {

@@ -113,23 +113,7 @@ class JBossHabitsTest {
         "<bean class='org.apache.camel.component.jms.JmsComponent'/>",
         SPRING_XML + "jms'><j:listener-container acknowledge = '${mode}'/></beans>",
         SPRING_XML + "integration/jms'><j:message-driven-channel-adapter id='in'/></beans>"})
-    void aSpringListenerIsCleanOnlyWithWebSpheresSessions(String text) throws IOException {
-        assertThat(input.migrate(withLibrary("wmq.jmsra.rar", text)))
-                .containsPattern("message that fails is lost.*applicationSessions=WEBSPHERE");
-        assertThat(input.runsOn()).isEmpty();
-
-        input.migrate(input.write("setup.cli", AdapterVerdictTest.WILDFLY), "--ear",
-                withLibrary("wmq.jmsra.rar", text));
-        assertThat(input.runsOn()).isEmpty();
-
-        input.migrate(withLibrary("", text));
-        assertThat(input.runsOn()).hasSize(3);
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"org/springframework/jms/core/JmsTemplate", "<a><!-- sessionTransacted --></a>",
-        "sessionTransacted", SPRING_XML + "jms'/>", SPRING_XML + "rabbit'><j:listener-container id='a'/></beans>"})
-    void otherUsesOfSpringAreClean(String text) throws IOException {
+    void springsListenersAndTransactionsAreClean(String text) throws IOException {
         input.migrate(withLibrary("wmq.jmsra.rar", text));
 
         assertThat(input.runsOn()).hasSize(3);

@@ -58,7 +58,7 @@ public final class ArchiveContents {
     private final Map<String, ModuleClasses> classes = new TreeMap<>();
     private final ApiUsage apis = new ApiUsage();
     private final DatabaseSignOn signOn = new DatabaseSignOn();
-    private final SessionCommits sessionCommits = new SessionCommits();
+    private final UnsettledSessions unsettledSessions = new UnsettledSessions();
     private final FactoryLookups factoryLookups = new FactoryLookups();
     private final ClientModules clientModules = new ClientModules();
     private final SkippedBeans skippedBeans = new SkippedBeans();
@@ -121,7 +121,7 @@ public final class ArchiveContents {
             }
             apis.add(file, entry, bytes);
             signOn.add(entry, bytes);
-            sessionCommits.add(file, entry, bytes);
+            unsettledSessions.add(file, entry, bytes);
             factoryLookups.add(file, prefix, entry, bytes);
             strings.add(file, entry, bytes);
             ownJson.add(prefix, entry, bytes);
@@ -358,9 +358,9 @@ public final class ArchiveContents {
         return remoteBeans;
     }
 
-    /** Returns what would fail on a factory without WebSphere's sessions. */
-    public List<Change> sessionCommits() {
-        return sessionCommits.changes();
+    /** Returns the code that relies on a factory which ignores the mode of a session. */
+    public List<Change> unsettledSessions() {
+        return unsettledSessions.changes();
     }
 
     public ClientModules clientModules() {

@@ -68,8 +68,8 @@ final class Verdicts {
         changes.addAll(UnsettledMessaging.of(resources, application, ports));
         changes.addAll(strings(application));
         changes.addAll(application.contents().clientModules().changes(this::isCreated));
-        if (resources.origin.isIbmAdapter()) { // its factories do not get WebSphere's sessions
-            changes.addAll(application.contents().sessionCommits());
+        if (resources.origin.isIbmAdapter()) { // WebSphere's factories honoured a session's mode
+            changes.addAll(application.contents().unsettledSessions());
         }
         changes.forEach(change -> report(application, change));
         application.contents().skippedBeans().notes().forEach(note -> report(application, note));
