@@ -31,9 +31,10 @@ async function editAndResend({ form }) {
   if (!form.reportValidity()) return;
   const [file] = form.querySelector("input[type=file]").files;
   const editor = form.querySelector("textarea");
-  const body = file ? new Blob([file], { type: "application/octet-stream" })
+  const asText = form.querySelector("#binary")?.checked === false;
+  const body = file ? new Blob([file], { type: asText ? "text/plain;charset=utf-8" : "application/octet-stream" })
     : editor.value.replaceAll("\n", editor.dataset.crlf === "crlf" ? "\r\n" : "\n");
-  const answer = await postKeeping("Edit", `failed-message/edit-and-resend?${fields(form)}`, body);
+  const answer = await postKeeping("Edit", `failed-message/edit-and-resend?${fields(form)}&convert=${!file}`, body);
   answerIn(form, answer);
   form.querySelector(".buttons").hidden = answer.ok;
 }
