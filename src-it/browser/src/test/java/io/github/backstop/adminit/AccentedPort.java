@@ -45,7 +45,8 @@ final class AccentedPort {
     /** Needs the application, and {@code backstop.messages.edit}. */
     void check(Browser browser, String console, String user, JMSContext sender) throws Exception {
         sender.createProducer().setProperty("customer", CUSTOMER).send(sender.createQueue(QUEUE), TEXT);
-        sender.createProducer().setProperty("customer", "Meier").send(sender.createQueue(QUEUE), "Muller");
+        sender.createProducer().setProperty("customer", "Meier")
+                .send(sender.createQueue("queue:///" + QUEUE + "?CCSID=819"), "Muller");
         await().until(() -> queueManager.queue(QUEUE + ".BOQ").isSettledAt(2));
 
         browser.deleteCookies();
@@ -65,6 +66,7 @@ final class AccentedPort {
         find(browser, console, "Müller");
         find(browser, console, "订单");
         editAndResend(browser);
+        replaceByAFile(browser, console);
         checkMetrics(console, user);
     }
 
@@ -88,6 +90,22 @@ final class AccentedPort {
         browser.click("[data-action=edit-and-resend]");
         await().untilAsserted(() -> assertThat(directory.resolve("booked")).content(StandardCharsets.UTF_8)
                 .isEqualTo(TEXT + " 受注 👍 geprüft"));
+    }
+
+    /** The message is in Latin-1, and the file as Notepad saves it. */
+    private void replaceByAFile(Browser browser, String console) throws IOException {
+        Path file = Files.writeString(directory.resolve("order.txt"), "\ufeffMöller geprüft");
+        browser.visit(console);
+        browser.type("#find", "Meier", Keys.ENTER);
+        browser.awaitText("#search", "Searched");
+        browser.awaitCount(ROWS, 1);
+        browser.click(ROWS + " a");
+        browser.awaitText("#body", "CCSID 819");
+        browser.click(By.linkText("Edit and resend"));
+        browser.type("input[type=file]", file.toAbsolutePath().toString());
+        browser.click("[data-action=edit-and-resend]");
+        await().untilAsserted(() -> assertThat(directory.resolve("booked")).content(StandardCharsets.UTF_8)
+                .isEqualTo("Möller geprüft"));
     }
 
     private void checkMetrics(String console, String user) throws Exception {
