@@ -46,11 +46,13 @@ final class NativeMessage {
      */
     static Optional<Message> withSameBytes(Message message, Session session)
             throws JMSException, ReflectiveOperationException {
-        if (ProviderNames.isOfArtemis(message) && ProviderNames.isOfArtemis(session)) {
-            return Optional.of(copyCore(core(message), session.createMessage()));
-        } else if (message instanceof ObjectMessage && ProviderNames.isOfActiveMq(message)
-                && ProviderNames.isOfActiveMq(session)) {
-            return Optional.of(copyContent(message, session.createObjectMessage()));
+        // The new message tells whose the session is, even if a pool has wrapped that.
+        if (ProviderNames.isOfArtemis(message)) {
+            Message copy = session.createMessage();
+            return ProviderNames.isOfArtemis(copy) ? Optional.of(copyCore(core(message), copy)) : Optional.empty();
+        } else if (message instanceof ObjectMessage && ProviderNames.isOfActiveMq(message)) {
+            Message copy = session.createObjectMessage();
+            return ProviderNames.isOfActiveMq(copy) ? Optional.of(copyContent(message, copy)) : Optional.empty();
         }
         return Optional.empty();
     }

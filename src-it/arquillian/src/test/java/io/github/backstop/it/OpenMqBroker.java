@@ -20,17 +20,21 @@ final class OpenMqBroker implements JmsBroker {
     private static final MBeanServer SERVER = ManagementFactory.getPlatformMBeanServer();
 
     private final int port;
+    private final ConnectionFactory factory = new ConnectionFactory();
     private final JmsQueues queues;
 
     OpenMqBroker(int port) {
         this.port = port;
-        ConnectionFactory factory = new ConnectionFactory();
         try {
             factory.setProperty(ConnectionConfiguration.imqAddressList, "mq://127.0.0.1:" + port);
         } catch (JMSException refused) {
             throw new IllegalStateException(refused);
         }
         queues = new JmsQueues(factory);
+    }
+
+    ConnectionFactory factory() {
+        return factory;
     }
 
     @Override
