@@ -12,6 +12,7 @@ import jakarta.interceptor.Interceptor;
 import jakarta.interceptor.InvocationContext;
 import jakarta.jms.Message;
 import jakarta.jms.MessageListener;
+import jakarta.transaction.TransactionSynchronizationRegistry;
 import java.io.Serializable;
 import java.util.Map;
 import java.util.Optional;
@@ -127,7 +128,8 @@ public class BackoutInterceptor implements Serializable {
     }
 
     private Object deliver(InvocationContext call, Message message) throws Exception {
-        DeliveryTransaction transaction = new DeliveryTransaction(context.transactions());
+        TransactionSynchronizationRegistry registry = context.transactions();
+        DeliveryTransaction transaction = new DeliveryTransaction(registry);
         if (ActiveMqSession.isActiveMq(message)) {
             ActiveMqSession.checkNamesOnce();
             Optional<ActiveMqSession> losing = losingSession(message, transaction);
@@ -145,7 +147,11 @@ public class BackoutInterceptor implements Serializable {
             new BackoutMove(counting, context).attempt(message, delivery, transaction);
             return null;
         }
-        return new GuardedDelivery(counting, delivery, transaction).proceed(call::proceed);
+        OwnTransaction own = new OwnTransaction(context, registry);
+        // a stateful session bean may keep its transaction from one call to the next
+        boolean mustEndOwn = call.getTarget() instanceof MessageListener && !own.isOpen();
+        return new GuardedDelivery(counting, delivery, transaction)
+                .proceed(() -> mustEndOwn ? own.endedBy(call) : call.proceed());
     }
 
     private Object redeliverInPlace(InPlaceRedelivery redelivery, InvocationContext call, Message message)

@@ -4,13 +4,9 @@ package io.github.backstop.ejb;
 import io.github.backstop.port.internal.platform.ActiveMqSession;
 import jakarta.interceptor.InvocationContext;
 import jakarta.jms.Message;
-import jakarta.transaction.Status;
-import jakarta.transaction.SystemException;
-import jakarta.transaction.TransactionSynchronizationRegistry;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import javax.naming.NamingException;
 
 /**
  * Redelivers a message within one call, for an adapter that acknowledges it however the call ends. The call therefore
@@ -24,14 +20,14 @@ final class InPlaceRedelivery implements AutoCloseable {
 
     private final ActiveMqSession session;
     private final BeanContext context;
-    private final TransactionSynchronizationRegistry transactions;
+    private final OwnTransaction own;
     private final DeliveryTransaction none = new DeliveryTransaction(null);
     private boolean interrupted;
 
     InPlaceRedelivery(ActiveMqSession session, BeanContext context) {
         this.session = session;
         this.context = context;
-        transactions = context.transactions();
+        own = new OwnTransaction(context, context.transactions());
     }
 
     Object deliver(BackoutGuard guard, InvocationContext call, Message message) throws Exception {
@@ -41,7 +37,7 @@ final class InPlaceRedelivery implements AutoCloseable {
         BackoutGuard.Delivery delivery = guard.begin(original);
         while (!guard.isPoison(delivery)) {
             try {
-                return new GuardedDelivery(guard, delivery, none).proceed(() -> callBean(call));
+                return new GuardedDelivery(guard, delivery, none).proceed(() -> own.endedBy(call));
             } catch (Exception | Error failure) {
                 EjbMessage.RETRYING.logFailure(failure, guard.bean(), delivery.number(), delivery.messageId());
                 delay = Optional.of(session.redeliveryDelay(delay));
@@ -65,36 +61,8 @@ final class InPlaceRedelivery implements AutoCloseable {
         }
     }
 
-    /** The container would roll back a transaction that the bean leaves open, and count the call as failed. */
-    private Object callBean(InvocationContext call) throws Exception {
-        try {
-            Object result = call.proceed();
-            if (isInTransaction()) {
-                throw new IllegalStateException("the bean returned without ending its transaction");
-            }
-            return result;
-        } catch (Exception | Error failure) {
-            rollBackOpenTransaction(failure);
-            throw failure;
-        }
-    }
-
-    private void rollBackOpenTransaction(Throwable failure) {
-        try {
-            if (isInTransaction()) {
-                context.userTransaction().rollback();
-            }
-        } catch (NamingException | SystemException | RuntimeException e) {
-            failure.addSuppressed(e);
-        }
-    }
-
-    private boolean isInTransaction() {
-        return transactions != null && transactions.getTransactionStatus() != Status.STATUS_NO_TRANSACTION;
-    }
-
     private void move(BackoutGuard guard, Message message, BackoutGuard.Delivery delivery) {
-        if (isInTransaction()) { // the copy would be rolled back with it
+        if (own.isOpen()) { // the copy would be rolled back with it
             EjbMessage.NOT_MOVED.log(guard.bean(), delivery.messageId(), delivery.failures(),
                     "the bean's transaction cannot be ended");
             holdUntilDisconnected();

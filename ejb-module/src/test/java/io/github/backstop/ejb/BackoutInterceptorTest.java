@@ -8,6 +8,8 @@ import io.github.backstop.port.event.JournalQueue;
 import io.github.backstop.port.settings.InvalidPropertyException;
 import io.github.backstop.requeue.FakeProvider;
 import jakarta.jms.DeliveryMode;
+import jakarta.jms.Message;
+import jakarta.jms.MessageListener;
 import jakarta.jms.TextMessage;
 import jakarta.transaction.Status;
 import java.lang.management.ManagementFactory;
@@ -34,6 +36,13 @@ class BackoutInterceptorTest {
     private static class Refused { }
 
     private static final class Plain { }
+
+    @BackoutPolicy(backoutThreshold = 2, backoutRequeueQueue = "BOQ", requeueConnectionFactory = "jms/Requeue",
+            failureDetails = true)
+    private static final class Listener implements MessageListener {
+        @Override
+        public void onMessage(Message message) { }
+    }
 
     private TextMessage message(int deliveryCount, Map<String, Object> more) {
         Map<String, Object> values = new HashMap<>(Map.of("text", "body", "JMSMessageID", id, "JMSDeliveryMode",
@@ -125,6 +134,33 @@ class BackoutInterceptorTest {
         assertThat(deliver(new Guarded(), message(1, Map.of()), false)).isFalse();
         assertThat(context.provider.sent).singleElement().satisfies(sent -> assertThat(sent)
                 .containsEntry("backstop_exception", "no exception left the bean"));
+    }
+
+    @Test
+    void aListenerThatLeavesItsOwnTransactionOpenHasFailed() throws Exception {
+        for (int count = 1; count <= 2; count++) {
+            context.transacted = false;
+            BeanCall call = leavingATransactionOpen(new Listener(), count);
+            assertThatThrownBy(() -> interceptor.guard(call)).hasMessageContaining("without ending its transaction");
+        }
+        context.transacted = false;
+
+        assertThat(deliver(new Listener(), message(3, Map.of()), false)).isFalse();
+        assertThat(context.provider.sent).singleElement().satisfies(sent -> assertThat(sent)
+                .containsEntry("backstop_message", "the bean returned without ending its transaction"));
+    }
+
+    @Test
+    void aSessionBeanMayKeepItsTransactionAndAListenerOneThatItDidNotBegin() throws Exception {
+        context.transacted = false;
+        assertThat(interceptor.guard(leavingATransactionOpen(new Guarded(), 1))).isEqualTo("result");
+
+        assertThat(new BackoutInterceptor(context).guard(leavingATransactionOpen(new Listener(), 1)))
+                .isEqualTo("result");
+    }
+
+    private BeanCall leavingATransactionOpen(Object bean, int deliveryCount) {
+        return new BeanCall(bean, message(deliveryCount, Map.of()), null).doing(() -> context.transacted = true);
     }
 
     @Test

@@ -13,12 +13,18 @@ final class BeanCall implements InvocationContext {
     private final Object parameter;
     private final Exception failure;
     private boolean made;
+    private Runnable work = () -> { };
 
     /** @param failure null for a call that succeeds */
     BeanCall(Object bean, Object parameter, Exception failure) {
         this.bean = bean;
         this.parameter = parameter;
         this.failure = failure;
+    }
+
+    BeanCall doing(Runnable inBean) {
+        work = inBean;
+        return this;
     }
 
     boolean wasMade() {
@@ -28,6 +34,7 @@ final class BeanCall implements InvocationContext {
     @Override
     public Object proceed() throws Exception {
         made = true;
+        work.run();
         if (failure != null) {
             throw failure;
         }
