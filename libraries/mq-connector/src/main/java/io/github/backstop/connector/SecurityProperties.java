@@ -17,7 +17,8 @@ public final class SecurityProperties {
             "Turns TLS on. A Java cipher suite that matches the channel's SSLCIPH, or an alias such as "
                     + "*TLS13ORHIGHER.");
     static final PropertyDefinition<String> PEER_NAME = text("sslPeerName",
-            "Pattern that the distinguished name of the queue manager's certificate must match, such as CN=QM1.");
+            "Pattern that the distinguished name of the queue manager's certificate must match, such as CN=QM1. "
+                    + "TLS requires it, unless a trust store or sslSocketFactory is set.");
     static final PropertyDefinition<String> KEY_STORE = text("sslKeyStore",
             "File with the client's certificate and private key, for mutual TLS. If blank, the JVM's key store.");
     static final PropertyDefinition<String> KEY_STORE_PASSWORD = text("sslKeyStorePassword",
@@ -100,6 +101,16 @@ public final class SecurityProperties {
             refuse(values, List.of(FIPS_REQUIRED), "it applies only to the JVM's own stores; remove "
                     + "sslKeyStore, sslTrustStore and sslSocketFactory");
         }
+        if (acceptsAnyPublicCertificate(values)) {
+            refuse(values, List.of(CIPHER_SUITE), "a host with any public certificate would get the login and the "
+                    + "messages; set sslPeerName to the queue manager's name, such as CN=QM1, or set sslTrustStore");
+        }
+    }
+
+    /** IBM's client does not compare the host name with the certificate, and the JVM trusts every public CA. */
+    private static boolean acceptsAnyPublicCertificate(PropertyValues values) {
+        return Stream.of(PEER_NAME, TRUST_STORE, SOCKET_FACTORY).noneMatch(property -> isSet(values, property))
+                && System.getProperty("javax.net.ssl.trustStore", "").isBlank();
     }
 
     private static void require(PropertyValues values, PropertyDefinition<?> required,

@@ -138,6 +138,19 @@ class SecureConnectionTest {
         assertThat(api.failure(properties)).contains("creating it failed").doesNotContain("sesame");
     }
 
+    @ParameterizedTest
+    @EnumSource
+    void refusesToTrustEveryPublicCertificate(ClientApi api) throws Exception {
+        String anyPeer = "sslPeerName= sslTrustStore= sslTrustStorePassword=";
+        assertThat(api.failure(with(anyPeer))).contains("any public", "set sslPeerName", "sslTrustStore");
+
+        api.connect(with("sslPeerName="));
+        assertThat(api.failure(with("sslTrustStore= sslTrustStorePassword="))).contains("certification path");
+        Map<String, String> ownFactory = with(NO_STORES + " sslPeerName=");
+        ownFactory.put("sslSocketFactory", DirectorySocketFactory.class.getName() + "(" + directory + ")");
+        api.connect(ownFactory);
+    }
+
     @Test
     void usesAReplacedKeyStoreForTheNextConnection() throws Exception {
         Path file = Files.copy(directory.resolve("other.p12"), directory.resolve("renewed.p12"));
@@ -159,6 +172,7 @@ class SecureConnectionTest {
                         server.properties().get("ssl" + name));
             }
             api.connect(with("sslKeyStore= sslKeyStorePassword="));
+            api.connect(with(NO_STORES + " sslPeerName="));
             api.connect(jvm);
             jvm.put("sslFipsRequired", "true");
             assertThat(api.failure(jvm)).containsPattern("2392|2400");

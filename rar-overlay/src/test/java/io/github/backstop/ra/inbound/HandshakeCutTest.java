@@ -35,6 +35,7 @@ class HandshakeCutTest {
             adapter.setHostName("127.0.0.1");
             adapter.setPort(String.valueOf(listener.getLocalPort()));
             adapter.setSslCipherSuite("TLS_AES_128_GCM_SHA256");
+            adapter.setSslPeerName("CN=QM1");
             MqConnections connections = new MqConnections(ConnectionSettings.of(adapter, null));
 
             assertThat(List.of(catchThrowable(connections::baseConnection), catchThrowable(connections::connection)))

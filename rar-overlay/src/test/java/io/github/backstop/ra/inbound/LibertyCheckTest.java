@@ -106,7 +106,7 @@ class LibertyCheckTest {
         for (String inherited : LOGINS) {
             for (String own : LOGINS) {
                 BackstopManagedConnectionFactory adapter = new BackstopManagedConnectionFactory();
-                adapter.giveAll(values("sslCipherSuite=*TLS13 " + inherited.replace('#', '1')));
+                adapter.giveAll(values("sslCipherSuite=*TLS13 sslPeerName=CN=QM1 " + inherited.replace('#', '1')));
                 BackstopManagedConnectionFactory factory = new BackstopManagedConnectionFactory();
                 factory.giveAll(values(own));
                 ConnectionSettings withoutCopies = ConnectionSettings.of(factory, adapter);

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 class ConnectorContractTest extends OutboundFixture {
     @Test
     void aSerializedFactoryKeepsWhatItInheritsFromTheAdapter() throws Exception {
-        container.adapter.giveAll(Map.of("sslCipherSuite", "TLS_AES_128_GCM_SHA256"));
+        container.adapter.giveAll(Map.of("sslCipherSuite", "TLS_AES_128_GCM_SHA256", "sslPeerName", "CN=QM1"));
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try (ObjectOutputStream out = new ObjectOutputStream(bytes)) {
             out.writeObject(managed);

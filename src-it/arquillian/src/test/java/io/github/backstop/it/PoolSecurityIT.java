@@ -46,7 +46,8 @@ class PoolSecurityIT {
         try (AutoCloseable queueManager = startQueueManager(log)::destroy;
                 AutoCloseable adapter = deployAdapter(awaitPort(log));
                 AutoCloseable plain = createPool("jms/inheriting", Map.of());
-                AutoCloseable tls = createPool("jms/tls", Map.of("sslCipherSuite", "TLS_AES_256_GCM_SHA384"))) {
+                AutoCloseable tls = createPool("jms/tls",
+                        Map.of("sslCipherSuite", "TLS_AES_256_GCM_SHA384", "sslPeerName", "CN=QM1"))) {
             ConnectionFactory inheriting = InitialContext.doLookup("jms/inheriting");
             ConnectionFactory encrypted = InitialContext.doLookup("jms/tls");
 

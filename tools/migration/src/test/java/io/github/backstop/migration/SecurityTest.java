@@ -75,6 +75,14 @@ class SecurityTest {
     }
 
     @Test
+    void tlsWithNeitherAPeerNameNorATrustStoreAsksForThePeerName() throws Exception {
+        cell.factory("sslCipherSuite='TLS_AES_128_GCM_SHA256'", "");
+
+        assertThat(cell.plan().pools().get(0).secrets()).containsOnlyKeys("sslPeerName");
+        assertThat(cell.migrate()).contains("neither a peer name nor a trust store");
+    }
+
+    @Test
     void aPeerNameWithAnUnknownVariableBecomesAPlaceholder() throws Exception {
         assertThat(cell.factory("sslType='CENTRAL' sslPeerName='CN=${PEER}'", "").plan().pools().get(0).secrets())
                 .containsOnlyKeys("sslPeerName");

@@ -136,6 +136,9 @@ public final class AdapterRules {
             require("queueManager", "ccdtURL");
         } else {
             require("sslCipherSuite", "ssl(PeerName|FipsRequired|ResetCount|SocketFactory)");
+            if (!isSet("sslTrustStore") && !isSet("sslSocketFactory")) {
+                require("sslPeerName", "sslCipherSuite");
+            }
         }
         Stream.of("securityExit", "sendExit", "receiveExit").forEach(exit -> require(exit, exit + "Init"));
         if (isSet("sslKeyStore") || isSet("sslTrustStore")) {

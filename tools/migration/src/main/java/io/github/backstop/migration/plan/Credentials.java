@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Translates authentication aliases and SSL configurations. Everything secret becomes a placeholder. */
 final class Credentials {
@@ -135,6 +136,19 @@ final class Credentials {
                     + "and fill in their paths and passwords in secrets.env. Its protocol, trust manager and key "
                     + "manager are replaced by the JVM's");
         });
+    }
+
+    /** The adapter refuses TLS that would trust any public certificate. The old JVM's trust store is not known. */
+    void peerName(String jndiName, Attributes from, Map<String, String> properties, Map<String, Placeholder> secrets) {
+        boolean restricted = Stream.of("sslPeerName", "sslTrustStore", "sslSocketFactory", "ccdtURL")
+                .anyMatch(name -> properties.containsKey(name) || secrets.containsKey(name));
+        if (properties.containsKey("sslCipherSuite") && !restricted) {
+            Placeholder peer = placeholder(jndiName + "_sslPeerName",
+                    "distinguished name in the queue manager's certificate, such as CN=QM1, for " + from.subject());
+            secrets.put("sslPeerName", peer);
+            from.report(Kind.TLS, "has neither a peer name nor a trust store of its own; fill in " + peer.variable()
+                    + " in secrets.env");
+        }
     }
 
     /** The adapter refuses TLS settings that it cannot enforce. */
