@@ -20,7 +20,6 @@ import jakarta.ejb.MessageDriven;
 import jakarta.jms.Message;
 import jakarta.resource.spi.ActivationSpec;
 import jakarta.resource.spi.endpoint.MessageEndpointFactory;
-import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -55,6 +54,26 @@ class ExistingBindingsTest {
         @ActivationConfigProperty(propertyName = "username", propertyValue = "app"),
         @ActivationConfigProperty(propertyName = "resourceAdapter", propertyValue = "backstop")})
     private static final class MisspeltBean { }
+
+    @MessageDriven(activationConfig =
+            @ActivationConfigProperty(propertyName = "messageSelecter", propertyValue = "region = 'north'"))
+    private static final class SelecterBean { }
+
+    @MessageDriven(activationConfig =
+            @ActivationConfigProperty(propertyName = "subscriptionDurabilty", propertyValue = "Durable"))
+    private static final class DurabiltyBean { }
+
+    @MessageDriven(activationConfig = @ActivationConfigProperty(propertyName = "queuemanager", propertyValue = "QM2"))
+    private static final class LowerCaseBean { }
+
+    @MessageDriven(activationConfig =
+            @ActivationConfigProperty(propertyName = "sslCypherSuite", propertyValue = "*TLS13"))
+    private static final class CypherBean { }
+
+    @MessageDriven(activationConfig = {
+        @ActivationConfigProperty(propertyName = "messageSelecter", propertyValue = " "),
+        @ActivationConfigProperty(propertyName = "messageSelecion", propertyValue = "CLIENT")})
+    private static final class HarmlessBean { }
 
     @BeforeEach
     void bind() {
@@ -93,7 +112,8 @@ class ExistingBindingsTest {
             destination=jms/orders destinationType=javax.jms.Queue           |
             destination=queue:///Q1                                          |
             destinationLookup=jms/orders destination=old-id queueName=OLD    |
-            useJNDI=true destination=Q1                                      | BSTP0301W
+            useJNDI=false destination=Q1                                     |
+            useJNDI=true destination=queue:///Q1                             | BSTP0106I
             destination=Q1 password=sesame                                   | BSTP0106I
             destination=Q1 queueManager=*                                    | BSTP0302W
             destination=Q1 subscriptionDurability=Durable subscriptionName=s | BSTP0106I BSTP0106I
@@ -112,6 +132,9 @@ class ExistingBindingsTest {
     @ParameterizedTest
     @ValueSource(strings = {"destinationLookup=jms/prices subscriptionName=unused",
         "useJNDI=true destination=jms/prices destinationType=javax.jms.Topic",
+        "destination=jms/prices destinationType=javax.jms.Topic",
+        "useJNDI=true destination=jms/prices subscriptionDurability=Durable subscriptionName=s",
+        "destination=prices destinationType=javax.jms.Topic subscriptionDurability=Durable subscriptionName=s",
         "destinationLookup=jms/prices subscriptionDurability=Durable subscriptionName=shared"})
     void subscribesToTheTopic(String properties) throws Exception {
         activate(bean, properties);
@@ -138,11 +161,26 @@ class ExistingBindingsTest {
     @CsvSource(delimiter = '|', textBlock = """
             destinationLookup=jms/prices destinationType=javax.jms.Queue | destinationType=javax.jms.Queue is invalid
             useJNDI=true destination=java:/jms/none                      | the lookup failed
+            useJNDI=true destination=jms/none destinationType=javax.jms.Topic | jms/none does not exist
+            useJNDI=true destination=Q1                                  | set useJNDI=false
+            useJNDI=true destination=prices:eur                          | a JNDI name of this server
+            useJNDI=true destination=lp/orders                           | found a io.github
             listenerPortJndi=lp/none                                     | lp/none does not exist
             delegateClass=foreign.Adapter sslCipherSuite=*TLS13          | set it in delegateProperties
             """)
     void refusesWhatCannotWork(String properties, String message) {
         assertThatThrownBy(() -> activate(bean, properties)).hasMessageContaining(message);
+    }
+
+    @Test
+    void aDurableSubscriberMustSayWhetherABoundNameIsAJndiName() throws Exception {
+        String durable = "destinationType=javax.jms.Topic subscriptionDurability=Durable subscriptionName=s ";
+        assertThatThrownBy(() -> activate(bean, durable + "destination=jms/prices"))
+                .hasMessageContainingAll("destination=jms/prices", "set useJNDI");
+
+        activate(bean, durable + "destination=news/sport");
+
+        assertThat(Ports.awaitState("bean", "STARTED").getDestination()).isEqualTo("news/sport");
     }
 
     @Test
@@ -188,14 +226,40 @@ class ExistingBindingsTest {
 
     @Test
     void aMisspeltAnnotationPropertyGetsASuggestion() throws Exception {
-        activate((MessageEndpointFactory) Proxy.newProxyInstance(getClass().getClassLoader(),
-                new Class<?>[] {MessageEndpointFactory.class}, (proxy, method, arguments) ->
-                        method.getName().equals("getEndpointClass") ? MisspeltBean.class
-                                : method.invoke(bean, arguments)), "destination=Q1 initialState=STOPPED");
+        bean.setEndpointClass(MisspeltBean.class);
+        activate(bean, "destination=Q1 initialState=STOPPED");
 
         assertThat(log.lines()).filteredOn(line -> line.startsWith("BSTP0300W")).satisfiesExactly(
                 line -> assertThat(line).contains("maxRetries").endsWith("did you mean maximumRetries?"),
                 line -> assertThat(line).doesNotContain("sesame").endsWith("did you mean password?"));
+    }
+
+    @Test
+    void aNearMissOfAnEssentialPropertyIsRefused() {
+        Map.of(SelecterBean.class, "messageSelector", DurabiltyBean.class, "subscriptionDurability",
+                LowerCaseBean.class, "queueManager", CypherBean.class, "sslCipherSuite").forEach((type, meant) -> {
+                    bean.setEndpointClass(type);
+                    assertThatThrownBy(() -> activate(bean, "destination=Q1"))
+                            .hasMessageContaining("rename it to " + meant);
+                });
+    }
+
+    @Test
+    void aNearMissPassesIfTheRightPropertyIsSetToo() throws Exception {
+        bean.setEndpointClass(SelecterBean.class);
+        activate(bean, "listenerPort=red destination=Q1 messageSelector=color='red'");
+        site.sendColored("blue", "red");
+
+        assertThat(delivered().getBody(String.class)).isEqualTo("red");
+    }
+
+    @Test
+    void aNearMissPassesIfItIsBlankOrNearerToAnotherProperty() throws Exception {
+        bean.setEndpointClass(HarmlessBean.class);
+        activate(bean, "destination=Q1");
+        site.send("order");
+
+        assertThat(delivered().getBody(String.class)).isEqualTo("order");
     }
 
     /** For recovery, Liberty rebuilds the specification without the bean's binding. */

@@ -26,7 +26,7 @@ enum ProbeBean {
     LOOKUP("destinationLookup=jms/#"),
     USE_JNDI("useJNDI=true destination=jms/#"),
     USE_JNDI_PREFIX("useJNDI=true destination=java:/jms/#"),
-    USE_JNDI_PLAIN("useJNDI=true destination=PROBE.#"),
+    WITHOUT_JNDI("useJNDI=false destination=PROBE.#"),
     DESTINATION_REF(""),
     /** As in DayTrader: the destination is the id of one of Liberty's objects, which destinationRef names too. */
     TOPIC_OBJECT_ID("destinationType=javax.jms.Topic destination=streamer"),

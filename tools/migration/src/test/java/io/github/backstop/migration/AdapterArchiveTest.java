@@ -182,6 +182,15 @@ class AdapterArchiveTest {
         assertThat(input.runsOn()).isEmpty();
     }
 
+    @Test
+    void aNearMissOfAnEssentialPropertyInAnAnnotationCannotStart() throws IOException {
+        assertThat(input.migrate(jar(BeanStyle.ANNOTATION, IBM, "destination=IN messageSelecter=a=1")))
+                .contains("refuses a misspelt messageSelector", "cannot start");
+        assertThat(input.migrate(jar(BeanStyle.ANNOTATION, IBM,
+                "destination=IN messageSelecter=a=1 messageSelector=a=1 messageSelection=CLIENT")))
+                .doesNotContain("refuses a misspelt");
+    }
+
     @ParameterizedTest
     @EnumSource
     void anAddressOrAQueueInAnExpressionBecomesAVariable(BeanStyle style) throws IOException {

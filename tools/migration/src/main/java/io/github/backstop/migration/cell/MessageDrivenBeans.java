@@ -9,7 +9,9 @@ import io.github.backstop.migration.internal.JBossDeclarations;
 import io.github.backstop.migration.internal.JndiNames;
 import io.github.backstop.migration.internal.ModuleMessaging;
 import io.github.backstop.migration.internal.Origin;
+import io.github.backstop.migration.internal.PropertyNames;
 import io.github.backstop.migration.internal.TargetServer;
+import io.github.backstop.port.internal.rules.EssentialProperties;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -153,6 +155,7 @@ final class MessageDrivenBeans {
         places.putAll(taken.files);
         propertyFiles.put(name, places);
         reportOverrides(name, own, taken);
+        reportNearMisses(name, own, properties);
         candidates.forEach(other -> reportDisagreement(name, own, taken, other));
         if (origin != Origin.Type.CELL && isSame(properties.getOrDefault(LISTENER_TYPE, ""), JMS_LISTENER)) {
             properties.remove(LISTENER_TYPE);
@@ -176,6 +179,21 @@ final class MessageDrivenBeans {
         }
         return new Settings(properties, own.properties, BeanActivation.first(taken.mappedName, own.mappedName),
                 own.link);
+    }
+
+    /** The adapter sees the names in an annotation, but not those in a descriptor. */
+    private void reportNearMisses(String name, BeanActivation own, Map<String, String> inForce) {
+        own.properties.forEach((typed, value) -> {
+            Path file = own.files.get(typed);
+            Optional<String> meant = PropertyNames.meantBy(typed).filter(EssentialProperties::contains)
+                    .filter(right -> !inForce.containsKey(right));
+            if (meant.isPresent() && !value.isBlank() && file.toString().endsWith(".class")) {
+                // the other servers ignore case
+                changes.add(new Change(typed.equalsIgnoreCase(meant.get()) ? Set.of(TargetServer.WILDFLY)
+                        : TargetServer.ALL, file, "has " + typed + " in bean " + name + ", but the adapter refuses a "
+                        + "misspelt " + meant.get() + "; rename or remove it, and migrate again"));
+            }
+        });
     }
 
     private void reportOverrides(String name, BeanActivation own, BeanActivation taken) {

@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.migration.internal;
 
+import io.github.backstop.port.settings.Spelling;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -44,6 +46,11 @@ public final class PropertyNames {
     public static String canonical(String name) {
         return name.isEmpty() || (name.length() > 1 && Character.isUpperCase(name.charAt(1))) ? name
                 : Character.toLowerCase(name.charAt(0)) + name.substring(1);
+    }
+
+    /** Returns the known name that an unknown one was probably meant to be. */
+    public static Optional<String> meantBy(String name) {
+        return LIBERTY.containsValue(name) ? Optional.empty() : Spelling.closest(name, LIBERTY.values());
     }
 
     /** Liberty ignores the case of a whole name: {@code hostname} is {@code hostName}. */
