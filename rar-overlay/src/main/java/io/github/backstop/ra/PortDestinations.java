@@ -2,11 +2,13 @@
 package io.github.backstop.ra;
 
 import com.ibm.mq.jakarta.jms.MQDestination;
+import com.ibm.mq.jakarta.jms.MQTopic;
 import com.ibm.msg.client.jakarta.wmq.WMQConstants;
 import io.github.backstop.connector.MqDestinations;
 import io.github.backstop.ra.config.ActivationConfig;
 import io.github.backstop.ra.config.DestinationUri;
 import io.github.backstop.ra.config.SubscriptionSettings;
+import io.github.backstop.ra.inbound.LastSubscription;
 import io.github.backstop.ra.inbound.PortDestination;
 import io.github.backstop.ra.inbound.PortQueue;
 import io.github.backstop.ra.inbound.PortTopic;
@@ -18,6 +20,7 @@ import jakarta.jms.JMSException;
 import jakarta.jms.Queue;
 import jakarta.jms.Topic;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 
 /** Creates the destination that a port consumes from, with the properties that affect receiving. */
@@ -36,12 +39,24 @@ final class PortDestinations {
         if (subscription.isPresent()) {
             Topic topic = MqDestinations.with(MqConnections.topic(subscription.get().topic()), properties);
             origin.readAs(Reading.of(topic, config.connection()));
-            return new PortTopic(withoutReadAhead(topic), subscription.get(), origin);
+            return new PortTopic(withoutReadAhead(topic), subscription.get(), origin,
+                    lastSubscription(origin.port(), config, subscription.get(), (MQTopic) topic));
         }
         Queue queue =
                 MqDestinations.with(MqConnections.queue(DestinationUri.forPort(config.destinationUri())), properties);
         origin.readAs(Reading.of(queue, config.connection()));
         return new PortQueue(config.destination(), withoutReadAhead(queue), origin);
+    }
+
+    /** A host's listener gets the outcome that it would have without a port. */
+    private static Optional<LastSubscription> lastSubscription(String port, ActivationConfig config,
+            SubscriptionSettings subscription, MQTopic topic) {
+        if (!subscription.durable() || config.isHosted()) {
+            return Optional.empty();
+        }
+        return Optional.of(new LastSubscription(port, PortNames.directory(config), new LastSubscription.Wanted(
+                config.connection().clientId(), subscription.name(), topic.getBaseTopicName(),
+                Objects.requireNonNullElse(config.selector(), ""))));
     }
 
     /**

@@ -23,6 +23,8 @@ public enum InboundLog {
             + "BOTHRESH(%s) stay on the queue until the login is accepted, and all others are delivered unless the "
             + "port has to reconnect; correct the password"),
     POISON_MOVES("BSTP2021I", "the port's login is accepted, and messages at BOTHRESH are moved again"),
+    SUBSCRIPTION_NOT_KEPT("BSTP0378W", "cannot use %s: %s; the port may not notice a new topic or selector, which "
+            + "deletes the subscription's waiting publications; make the directory writable, or set stateDirectory"),
     UNREADABLE_FOUND("BSTP0373W", "the backout queue holds messages that IBM's client cannot parse: %s; the last "
             + "causes on this port were: %s; inspect the messages, and fix the sender"),
     FEWER_SESSIONS("BSTP0374W", "a further session was refused: %s; the port delivers with %s of %s sessions and tries "

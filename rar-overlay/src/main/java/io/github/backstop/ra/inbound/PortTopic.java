@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.inbound;
 
+import com.ibm.mq.MQException;
 import com.ibm.msg.client.jakarta.jms.JmsPropertyContext;
 import com.ibm.msg.client.jakarta.wmq.WMQConstants;
 import io.github.backstop.ra.config.SubscriptionSettings;
+import io.github.backstop.ra.mq.MqConnections;
 import io.github.backstop.ra.requeue.SourceQueue;
 import jakarta.jms.Connection;
 import jakarta.jms.ConnectionConsumer;
@@ -13,13 +15,24 @@ import jakarta.jms.ServerSessionPool;
 import jakarta.jms.Session;
 import jakarta.jms.Topic;
 import java.util.Objects;
+import java.util.Optional;
 
 /**
  * A topic, by a subscription of one of the four kinds.
  *
  * @param origin the queue behind the subscription, whose name each consumer tells as it opens
+ * @param last   empty unless a change of topic or selector is to be noticed
  */
-public record PortTopic(Topic topic, SubscriptionSettings subscription, SourceQueue origin) implements PortDestination {
+public record PortTopic(Topic topic, SubscriptionSettings subscription, SourceQueue origin,
+                        Optional<LastSubscription> last) implements PortDestination {
+
+    /** Call it before the connection subscribes. See {@link LastSubscription#requireNoLoss}. */
+    void requireNoLoss(MqConnections connections, Connection connection) throws MQException {
+        if (last.isPresent()) {
+            String queueManagerId = MqConnections.queueManagerId(connection);
+            last.get().requireNoLoss(connections.side(queueManagerId), queueManagerId);
+        }
+    }
 
     @Override
     public ConnectionConsumer connectionConsumer(Connection connection, String selector, ServerSessionPool pool)
@@ -56,7 +69,9 @@ public record PortTopic(Topic topic, SubscriptionSettings subscription, SourceQu
     String learnQueue(Object subscriber) throws JMSException {
         String name = property(subscriber, WMQConstants.XMSC_SUBSCRIBER_Q_NAME);
         if (!name.isEmpty()) {
-            origin.subscribed(name, property(subscriber, WMQConstants.WMQ_RESOLVED_QUEUE_MANAGER_ID));
+            String queueManagerId = property(subscriber, WMQConstants.WMQ_RESOLVED_QUEUE_MANAGER_ID);
+            origin.subscribed(name, queueManagerId);
+            last.ifPresent(known -> known.subscribed(name, queueManagerId));
         }
         return name;
     }

@@ -9,6 +9,7 @@ import io.github.backstop.ra.mq.MqConnections;
 import io.github.backstop.ra.requeue.SourceQueue;
 import jakarta.jms.Connection;
 import java.lang.reflect.Proxy;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 
@@ -19,7 +20,8 @@ class SubscribersFirstSessionTest {
     @Test
     void theSubscriptionsQueueIsFoundAlthoughTheSessionLosesTheRace() throws Exception {
         SubscriptionSettings news = new SubscriptionSettings("news", true, true, "shop");
-        PortTopic topic = new PortTopic(MqConnections.topic("news"), news, new SourceQueue("port", "QM1", news));
+        PortTopic topic = new PortTopic(MqConnections.topic("news"), news, new SourceQueue("port", "QM1", news),
+                Optional.empty());
         try (Site site = new Site("DEFINE QLOCAL(Q1)")) {
             MqConnections connections = new MqConnections(ConnectionSettings.of(site.adapter(), null));
             MessageSource source = new MessageSource("port", "bean", connections, topic, null, false, null, null,
