@@ -8,6 +8,7 @@ import io.github.backstop.port.internal.threads.DaemonThreads;
 import io.github.backstop.port.internal.threads.PortTime;
 import io.github.backstop.ra.delegate.BrokerWatches;
 import io.github.backstop.ra.inbound.FinderThreads;
+import io.github.backstop.ra.internal.lifecycle.LateDeliveries;
 import io.github.backstop.ra.internal.threads.AdapterTime;
 import io.github.backstop.ra.internal.threads.OwnThreads;
 import io.github.backstop.ra.internal.threads.QueuedWork;
@@ -34,6 +35,7 @@ final class ServerThreads implements AutoCloseable {
     private final QueueWatches queueWatches;
     private final QueueWatches wrappedQueueWatches;
     private final BrokerWatches brokerWatches;
+    private final LateDeliveries lateDeliveries = new LateDeliveries();
     private final ScheduledThreadPoolExecutor timer = new ScheduledThreadPoolExecutor(1,
             OwnThreads.inheriting("backstop-timer"));
     private final ScheduledThreadPoolExecutor workTimer = new ScheduledThreadPoolExecutor(1,
@@ -57,6 +59,10 @@ final class ServerThreads implements AutoCloseable {
     /** The polls that all ports share. A wrapped adapter's use a factory of the server, and so its threads. */
     QueueWatches queueWatches(boolean wrapped) {
         return wrapped ? wrappedQueueWatches : queueWatches;
+    }
+
+    LateDeliveries lateDeliveries() {
+        return lateDeliveries;
     }
 
     BootstrapContext context() {

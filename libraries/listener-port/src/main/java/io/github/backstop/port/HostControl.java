@@ -47,6 +47,12 @@ public final class HostControl {
         });
     }
 
+    /** Returns whether a bean still has a message from a consumer that has been closed. */
+    public boolean hasEarlierDelivery() {
+        return guarded.read(() -> guarded.deliveries.holding()
+                .anyMatch(delivery -> delivery.hasReachedBean() && delivery.activation != consumer.current()));
+    }
+
     /** With true, only the journal gets the texts of the exceptions of failed deliveries. */
     public void hideExceptionTexts(boolean hide) {
         guarded.deliveries.hidesTexts = hide;

@@ -71,7 +71,7 @@ class ApplyInFlightTest extends AdministeredPort {
 
     @Tag("adapter")
     @Test
-    void afterGivingUpAStopAndAStartStillGiveANewSession() throws Exception {
+    void afterGivingUpAStopAndAStartWaitForTheSlowDelivery() throws Exception {
         start(Source.QUEUE, 0, "drainTimeout=1");
         hold("hung");
         save("drainTimeout=1 maximumRetries=6");
@@ -80,7 +80,10 @@ class ApplyInFlightTest extends AdministeredPort {
         stopAndStart();
         send("good");
 
-        await().untilAsserted(() -> assertThat(service.processed).containsExactly("good"));
+        await().until(() -> port.getReason().contains("waits for its end"));
+        endDeliveries();
+        await().untilAsserted(() -> assertThat(service.processed).containsExactly("hung", "good"));
+        assertThat(port.getMaximumRetries()).isEqualTo(6);
     }
 
     @Tag("adapter")

@@ -4,9 +4,7 @@ package io.github.backstop.ra.internal.lifecycle;
 import io.github.backstop.port.Activation;
 import io.github.backstop.port.Delegate;
 import io.github.backstop.port.internal.threads.PortTime;
-import io.github.backstop.port.settings.PortSettings;
 import java.time.Duration;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.function.BooleanSupplier;
 
@@ -15,9 +13,7 @@ import java.util.function.BooleanSupplier;
  * start-up singletons (Enterprise Beans 4.0, "Singleton Session Bean Initialization"). It waits on the port's own
  * thread.
  */
-public final class StartupWait implements Delegate {
-    private static final Duration POLL = Duration.ofMillis(100);
-
+public final class StartupWait extends DelayedConsumer {
     /**
      * The bean that waits.
      *
@@ -26,17 +22,15 @@ public final class StartupWait implements Delegate {
      */
     public record Bean(String port, String name, Duration limit, BooleanSupplier starting, BooleanSupplier admitted) { }
 
-    private final Delegate consumer;
     private final Bean bean;
     private final PortTime time;
     private final long deadline;
 
     // the port calls from one thread at a time, but not always from the same one
     private volatile boolean over;
-    private volatile boolean open;
 
     public StartupWait(Delegate consumer, Bean bean, PortTime time) {
-        this.consumer = consumer;
+        super(consumer, bean.admitted());
         this.bean = bean;
         this.time = time;
         deadline = time.millis() + bean.limit().toMillis();
@@ -44,51 +38,26 @@ public final class StartupWait implements Delegate {
     }
 
     @Override
-    public void activate(Activation activation) throws Exception {
+    boolean awaitTurn(Activation activation) throws ExecutionException, InterruptedException {
         over = over || !bean.starting().getAsBoolean() || await(activation);
-        if (over) {
-            consumer.activate(activation);
-            open = true;
-        }
+        return over;
     }
 
-    /** Returns false if the consumer is no longer wanted. */
     private boolean await(Activation activation) throws ExecutionException, InterruptedException {
         String reason = bean.name() + " waits until its application has started with its @Startup singletons, for at "
                 + "most startupWait=" + bean.limit().toSeconds() + " s";
         LifecycleMessage.AWAITS_STARTUP.log(bean.port(), reason);
-        activation.delayedBy(reason);
-        try {
-            while (activation.isCurrent() && bean.admitted().getAsBoolean()) {
-                if (!bean.starting().getAsBoolean()) {
-                    return true;
-                } else if (time.millis() - deadline >= 0) {
-                    LifecycleMessage.STARTUP_TOO_LONG.log(bean.port(), bean.name(), bean.limit().toSeconds());
-                    return true;
-                }
-                time.completes(new CompletableFuture<Void>(), POLL);
-            }
-            return false;
-        } finally {
-            activation.delayedBy("");
+        return waitUntil(this::hasStartedOrIsOverdue, activation, reason);
+    }
+
+    private boolean hasStartedOrIsOverdue() {
+        if (!bean.starting().getAsBoolean()) {
+            return true;
         }
-    }
-
-    @Override
-    public void deactivate() throws Exception {
-        if (open) {
-            open = false;
-            consumer.deactivate();
+        boolean overdue = time.millis() - deadline >= 0;
+        if (overdue) {
+            LifecycleMessage.STARTUP_TOO_LONG.log(bean.port(), bean.name(), bean.limit().toSeconds());
         }
-    }
-
-    @Override
-    public boolean choosesMessages(PortSettings settings) {
-        return consumer.choosesMessages(settings);
-    }
-
-    @Override
-    public String consumer() {
-        return consumer.consumer();
+        return overdue;
     }
 }

@@ -136,6 +136,11 @@ public final class PortMode {
         return settings.keepOrder() || (isOrdered() && settings.maximumSessions() == 1);
     }
 
+    /** Returns whether messages are delivered in the order of their queue, or the user has asked for that. */
+    public boolean deliversInOrder() {
+        return settings.keepOrder() || (settings.maximumSessions() == 1 && !delaysMessages);
+    }
+
     /** Returns whether the whole port waits at a failed message, although nobody has asked for that. */
     public boolean isOrderImplied() {
         return isOrdered() && !(isOrderChosen() && settings.keepOrder());
