@@ -25,6 +25,11 @@ final class CardNumbers implements Mask {
 
     @Override
     public void find(String text, BitSet hidden) {
+        findInAscii(text, hidden);
+        Escaping.DIGIT.find(List.of(CardNumbers::findInAscii), text, hidden);
+    }
+
+    private static void findInAscii(String text, BitSet hidden) {
         List<Matcher> shapes = SHAPES.stream().map(shape -> shape.matcher(text)).toList();
         for (int start = 0; start < text.length(); start++) {
             if (isDigit(text, start)) {

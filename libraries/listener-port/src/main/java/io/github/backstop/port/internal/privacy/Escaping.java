@@ -5,6 +5,7 @@ import io.github.backstop.formats.internal.XmlReferences;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.BitSet;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -14,7 +15,13 @@ enum Escaping {
     /** {@code %40} and {@code +} in a form body or a URL. */
     FORM(Pattern.compile("(?i)\\+|%[0-7][0-9a-f]|%[cd][0-9a-f]%[89ab][0-9a-f]|%e[0-9a-f](?:%[89ab][0-9a-f]){2}")),
     /** A character reference in the value of a map message or of an XML element. */
-    XML(XmlReferences.PATTERN);
+    XML(XmlReferences.PATTERN),
+    /** An escape in a JSON string, with more backslashes if that JSON is itself in a string. */
+    JSON(Pattern.compile("\\\\{1,4}+(?:u\\p{XDigit}{4}|/)")),
+    /** A digit of another script. Only card numbers are read like this, after any of the other decodings. */
+    DIGIT(Pattern.compile("[\\p{Nd}&&[^0-9]]"));
+
+    static final List<Escaping> OF_ALL_MASKS = List.of(FORM, XML, JSON);
 
     private final Pattern pattern;
 
@@ -46,6 +53,14 @@ enum Escaping {
         return switch (this) {
             case FORM -> URLDecoder.decode(escape, StandardCharsets.UTF_8);
             case XML -> XmlReferences.character(escape);
+            case JSON -> escape.endsWith("/") ? "/" : jsonCharacter(escape);
+            case DIGIT -> String.valueOf(Character.digit(escape.codePointAt(0), 10));
         };
+    }
+
+    /** A quote and a backslash keep an escape, or they would seem to end the string that they are part of. */
+    private static String jsonCharacter(String escape) {
+        char character = (char) HexFormat.fromHexDigits(escape, escape.length() - 4, escape.length());
+        return character == '"' || character == '\\' ? "\\" + character : String.valueOf(character);
     }
 }

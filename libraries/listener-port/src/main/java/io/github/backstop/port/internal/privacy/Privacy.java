@@ -22,7 +22,7 @@ public final class Privacy {
     /** How many bytes to read beyond a preview, so that its end does not cut a value and hide it from the masks. */
     public static final int LOOKAHEAD = 4096;
 
-    /** Stands for the text of an exception of a hidden port. */
+    /** Stands for an exception's text or a bean's reason that is withheld or erased. */
     public static final String HIDDEN = "(text hidden)";
     /** Stands for a port that is not known, and so may be any hidden one. */
     public static final String ANY_PORT = "*";
@@ -120,7 +120,7 @@ public final class Privacy {
         return !masks.isEmpty();
     }
 
-    /** Returns whether viewers see only the classes and frames of exceptions. */
+    /** Returns whether viewers see only the classes, codes and frames of exceptions. */
     public boolean limitsViewers() {
         return rules.limitsViewers();
     }
@@ -138,7 +138,7 @@ public final class Privacy {
         BitSet hidden = new BitSet();
         try {
             masks.forEach(mask -> mask.find(text, hidden));
-            for (Escaping escaping : Escaping.values()) {
+            for (Escaping escaping : Escaping.OF_ALL_MASKS) {
                 escaping.find(masks, text, hidden);
             }
         } catch (StackOverflowError tooLongForThePattern) {

@@ -13,6 +13,9 @@ import java.io.StringWriter;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -56,6 +59,14 @@ class PrivacyTest {
             Card[pin=12, n=3]                  | Card[pin=**, n=3]
             AT6119043002                       | AT61********
             校验失败，pin：张三                | 校验失败，pin：**
+            card ４１１１１１１１１１１１１１１１.  | card ****************.
+            ٤١١١ ١١١١ ١١١١ ١١١١ 12             | ******************* 12
+            ４１１１－１１１１－１１１１－１１１１ | *******************
+            ４１１１１１１１１１１１１１１２       | ４１１１１１１１１１１１１１１２
+            {"gr\\u00f6\\u00DFe":"12","n":3}     | {"gr\\u00f6\\u00DFe":"**","n":3}
+            {"gr\\u00f6ße":"1\\u00222","n":3}    | {"gr\\u00f6ße":"********","n":3}
+            {"gr\\u00f6\\u00dfer":"12"}          | {"gr\\u00f6\\u00dfer":"12"}
+            "jo\\u0040example.com"              | "*******************"
             pin＝12                            | pin＝**
             <elt name="Pin" dt='i4'>12</elt>1  | <elt name="Pin" dt='i4'>**</elt>1
             <elt name="größe">a&amp;b</elt>    | <elt name="größe">*******</elt>
@@ -183,6 +194,30 @@ class PrivacyTest {
     @Test
     void aPatternThatOverflowsTheStackHidesTheWholeText() throws IOException {
         assertThat(rules("mask pattern (?:a|bc)*d").text("abc".repeat(500_000))).doesNotContain("a");
+    }
+
+    @Test
+    void aFieldCalledNameLeavesTheKeysOfAMap() throws IOException {
+        assertThat(rules("mask field name")
+                .text("<elt name=\"sum\" dt='r8'>5.0</elt><elt name=\"name\">Ana</elt><buyer name=\"Ana\"/>"))
+                .isEqualTo("<elt name=\"sum\" dt='r8'>5.0</elt><elt name=\"name\">***</elt><buyer name=\"***\"/>");
+    }
+
+    @Test
+    void aCardNumberIsMaskedInTheDigitsOfEveryScriptAlsoIfTheyAreEscaped() throws IOException {
+        Privacy privacy = rules("mask card-numbers");
+        int[] zeros = IntStream.rangeClosed(0, Character.MAX_CODE_POINT)
+                .filter(character -> Character.isDigit(character) && Character.digit(character, 10) == 0).toArray();
+
+        assertThat(zeros).hasSizeGreaterThan(50);
+        for (int zero : zeros) {
+            String card = CARD.chars().mapToObj(digit -> Character.toString(zero + digit - '0'))
+                    .collect(Collectors.joining());
+            String inJson = card.chars().mapToObj("\\u%04x"::formatted).collect(Collectors.joining());
+            for (String written : List.of(card, inJson)) {
+                assertThat(privacy.text("(" + written + ")")).isEqualTo("(" + "*".repeat(written.length()) + ")");
+            }
+        }
     }
 
     private Privacy rules(String text) throws IOException {
