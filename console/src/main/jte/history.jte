@@ -70,6 +70,7 @@
                 @if(!entry.job().isEmpty())
                   · <a href="${Link.to("history").with("job", entry.job()).href()}">job</a>
                 @endif
+                @if(!entry.detail().isEmpty())<p class="wrap quiet"><bdi>${entry.detail()}</bdi></p>@endif
               @endif
             </td>
             <td class="tight">@if(!entry.messageId().isEmpty())

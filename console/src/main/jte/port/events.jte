@@ -10,7 +10,8 @@
       <tr>
         <td class="quiet">@template.part.time(event.at())</td>
         <td><code class="${event.code().endsWith("I") ? "quiet" : "toned bad"}">${event.code()}</code></td>
-        <td class="fill">@template.part.sentence(event.text())</td>
+        <td class="fill">@template.part.sentence(event.text())
+          @if(!event.detail().isEmpty())<p class="wrap quiet"><bdi>${event.detail()}</bdi></p>@endif</td>
       </tr>
     @endfor
     </tbody>

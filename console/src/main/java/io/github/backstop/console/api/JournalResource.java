@@ -8,10 +8,13 @@ import io.github.backstop.console.api.model.JournalPage;
 import io.github.backstop.console.api.model.Message;
 import io.github.backstop.console.failures.FailedMessages;
 import io.github.backstop.console.failures.Requester;
+import io.github.backstop.fleet.internal.jmx.PortRefusedException;
 import io.github.backstop.fleet.internal.journal.HistoryQuery;
 import io.github.backstop.fleet.internal.journal.Journal;
 import io.github.backstop.fleet.internal.journal.JournalEntry;
 import io.github.backstop.fleet.internal.journal.JournalStatus;
+import io.github.backstop.fleet.internal.member.Fleet;
+import io.github.backstop.fleet.internal.member.PortErasure;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.servlet.http.HttpServletRequest;
@@ -44,6 +47,8 @@ public class JournalResource {
     @Inject
     private FailedMessages messages;
     @Inject
+    private Fleet fleet;
+    @Inject
     private HttpServletRequest request;
 
     @GET
@@ -70,17 +75,24 @@ public class JournalResource {
 
     @POST
     @Path("erase-history")
-    @Operation(summary = "Erase one message's failures, moves and events from the journal. The audit stays.")
+    @Operation(summary = "Erase one message's failures, moves and events from the journal and from the ports' "
+            + "memory. The audit stays.")
     public Message eraseHistory(@Parameter(required = true, description = "The whole JMSMessageID.")
             @QueryParam("id") String id) {
         Requester requester = ConsoleApi.requester(request);
         requester.requireOperator("erase the history");
         int erased = journal.erase(ParameterCheck.required("id", id), requester.name());
-        if (erased == 0) {
+        PortErasure ports = PortErasure.of(fleet, id);
+        messages.forgetCauses();
+        String done = "Erased " + erased + (erased == 1 ? " entry" : " entries") + " of message " + id + ".";
+        if (!ports.leftOut().isEmpty()) {
+            throw new PortRefusedException(done + " These may still remember it: " + String.join(", ", ports.leftOut())
+                    + ". Erase it again, or restart the application if its adapter is of 0.13.0 or earlier.");
+        }
+        if (erased == 0 && !ports.known()) {
             throw new NoSuchElementException("the journal has no failure, move or event of message " + id);
         }
-        messages.forgetCauses();
-        return new Message("Erased " + erased + (erased == 1 ? " entry" : " entries") + " of message " + id + ".");
+        return new Message(done);
     }
 
     @GET

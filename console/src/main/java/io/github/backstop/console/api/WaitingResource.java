@@ -10,7 +10,7 @@ import io.github.backstop.console.retrying.RetryingMessages;
 import io.github.backstop.console.security.Caller;
 import io.github.backstop.fleet.internal.member.Fleet;
 import io.github.backstop.fleet.internal.ports.WaitingList;
-import io.github.backstop.fleet.internal.text.ViewerLimit;
+import io.github.backstop.port.internal.privacy.ViewerLimit;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.servlet.http.HttpServletRequest;

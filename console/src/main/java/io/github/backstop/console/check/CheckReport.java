@@ -43,7 +43,19 @@ public record CheckReport(
             @Schema(description = "The servers on which it holds.") List<String> servers,
             @Schema(description = "What would happen.") String text,
             @Schema(description = "The setting or command that mends it.") String remedy,
-            @Schema(description = "Whether the request accepts its rule.") boolean accepted) { }
+            @Schema(description = "Whether the request accepts its rule.") boolean accepted,
+            @Schema(description = "The exception behind it, or empty. Viewers get no exception's text.")
+            String cause) {
+
+        public CheckFinding(String severity, String rule, String subject, List<String> servers, String text,
+                String remedy, boolean accepted) {
+            this(severity, rule, subject, servers, text, remedy, accepted, "");
+        }
+
+        String textWithCause() {
+            return cause.isEmpty() ? text : text + "; cause: " + cause;
+        }
+    }
 
     public record NotChecked(
             @Schema(description = "What it belongs to.") String subject,
@@ -57,7 +69,8 @@ public record CheckReport(
                 .sorted(Comparator.comparing(Finding::severity).thenComparing(Finding::subject)).toList();
         List<CheckFinding> findings = sorted.stream().filter(one -> one.severity() != Severity.UNCHECKED)
                 .map(one -> new CheckFinding(one.severity().name(), one.rule(), one.subject(),
-                        List.copyOf(found.get(one)), one.text(), one.remedy(), accepted.contains(one.rule()))).toList();
+                        List.copyOf(found.get(one)), one.text(), one.remedy(), accepted.contains(one.rule()),
+                        one.cause())).toList();
         long errors = count(findings, Severity.ERROR);
         long warnings = count(findings, Severity.WARNING);
         return new CheckReport(errors + warnings == 0, errors, warnings, servers, ports, findings,
@@ -89,7 +102,7 @@ public record CheckReport(
             lines.add((finding.accepted() ? "ACCEPTED" : finding.severity()) + " " + finding.rule() + ", "
                     + finding.subject()
                     + (servers.size() > 1 ? " (on " + String.join(", ", finding.servers()) + ")" : ""));
-            lines.addAll(List.of("  " + finding.text(), "  Fix: " + finding.remedy(), ""));
+            lines.addAll(List.of("  " + finding.textWithCause(), "  Fix: " + finding.remedy(), ""));
         }
         if (!notChecked.isEmpty()) {
             lines.add("Not checked:");

@@ -56,7 +56,7 @@ public record FixGroup(List<CheckFinding> findings) {
     /** Returns each case with its subjects. */
     public Map<Case, List<String>> cases() {
         return findings.stream().collect(Collectors.groupingBy(
-                one -> new Case(one.rule(), one.text(), one.remedy(), one.servers()), LinkedHashMap::new,
+                one -> new Case(one.rule(), one.textWithCause(), one.remedy(), one.servers()), LinkedHashMap::new,
                 Collectors.mapping(CheckFinding::subject, Collectors.toList())));
     }
 }

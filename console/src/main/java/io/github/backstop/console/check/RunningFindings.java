@@ -50,8 +50,8 @@ final class RunningFindings {
     }
 
     private static Finding finding(Rule rule, String subject, String start, Diagnosis diagnosis) {
-        return rule.of(subject, start + diagnosis.problem() + "; " + diagnosis.outlook()
-                + (diagnosis.cause().isEmpty() ? "" : "; cause: " + diagnosis.cause()), diagnosis.action());
+        return rule.of(subject, start + diagnosis.problem() + "; " + diagnosis.outlook(),
+                diagnosis.action()).because(diagnosis.cause());
     }
 
     static List<Finding> ofFleet(Fleet fleet, FleetView view, boolean wholeFleet) {

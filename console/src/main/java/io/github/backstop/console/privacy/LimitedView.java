@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.console.privacy;
 
-import io.github.backstop.fleet.internal.text.ViewerLimit;
+import io.github.backstop.port.internal.privacy.Privacy;
+import io.github.backstop.port.internal.privacy.ViewerLimit;
 import jakarta.json.JsonString;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Method;
@@ -19,8 +20,9 @@ import java.util.stream.Stream;
  * written, so a new field or page is covered without anybody thinking of it.
  */
 public final class LimitedView {
-    /** Fields that start with an exception's class. */
-    private static final Set<String> EXCEPTIONS = Set.of("lastFailure", "cause", "pauseCause", "shortCause", "trace");
+    /** Fields that start with an exception's class, or with Backstop's words up to the first colon. */
+    private static final Set<String> EXCEPTIONS = Set.of("lastFailure", "cause", "pauseCause", "shortCause", "trace",
+            "lastMove");
     /** Fields that may be an exception's message alone. */
     private static final Set<String> MESSAGES = Set.of("detail", "example", "pattern");
     /** The user's own request. */
@@ -59,7 +61,7 @@ public final class LimitedView {
         if (MESSAGES.contains(name)) {
             return "";
         } else if (ViewerLimit.isExceptionText(name)) {
-            return ViewerLimit.HIDDEN;
+            return Privacy.HIDDEN;
         }
         return EXCEPTIONS.contains(name) ? ViewerLimit.classesAndFrames(text) : ViewerLimit.sentence(text);
     }

@@ -71,7 +71,7 @@ class PortApiTest {
         FakePort.paused("paused").with("PauseCause", text + " refused").in(API.server);
 
         Http http = API.send(Http.get("/api", "/ports").parameter("fields", "name,reason,pauseCause")
-                .header("Accept", "text/plain").as(Http.VIEWER));
+                .header("Accept", "text/plain").as(Http.OPERATOR));
 
         assertThat(http.body.toString()).contains(text + " MQRC_NOT_AUTHORIZED 2035", text + " refused");
     }
@@ -181,7 +181,7 @@ class PortApiTest {
 
         Http http = Http.get("/api", "/ports/orders/messages/ID:4711").as(Http.VIEWER).parameter("body", "9000");
         API.send(http);
-        assertThat(http.body.toString()).contains("\"bodyShown\":false", "\"cause\":\"shop.NoStock: sold out\"");
+        assertThat(http.body.toString()).contains("\"bodyShown\":false", "\"cause\":\"shop.NoStock: (text hidden)\"");
         assertThat(get("/ports/orders/messages/ID:4711").body.toString()).contains("\"body\":\"two of them\"");
 
         assertThat(orders.asked).containsExactly("readMessage[, ID:4711, 0]", "readMessage[, ID:4711, 4000]");

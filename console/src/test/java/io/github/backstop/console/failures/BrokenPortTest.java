@@ -8,7 +8,6 @@ import static org.awaitility.Awaitility.await;
 import com.ibm.mq.MQQueue;
 import com.ibm.mq.constants.CMQC;
 import io.github.backstop.console.signals.Scrapes;
-import io.github.backstop.console.testing.PrivacyRules;
 import io.github.backstop.fleet.internal.member.TestServer;
 import io.github.backstop.fleet.internal.ports.Ports;
 import io.github.backstop.fleet.internal.watch.Watch;
@@ -26,13 +25,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** One server with the embedded journal, whose port breaks while nobody looks. */
 @Tag("slow")
 class BrokenPortTest extends Incident {
-    @RegisterExtension
-    final PrivacyRules rules = new PrivacyRules();
 
     private final WebhookReceiver chat = new WebhookReceiver();
     private final CompletableFuture<Void> release = new CompletableFuture<>();
@@ -249,8 +245,7 @@ class BrokenPortTest extends Incident {
     }
 
     @Test
-    void theWebhookObeysTheMasksAndKeepsExceptionsOutOfItsText() throws Exception {
-        rules.set("mask card-numbers");
+    void theWebhookKeepsOnlyTheClassAndTheFrameOfAnException() throws Exception {
         failure = body -> new IllegalStateException("<!channel> cannot book " + body);
         ListenerPortMXBean port = startedPort("ORDERS", 1);
         sender.put("ORDERS", Sender.text("4111111111111111"));
@@ -261,7 +256,8 @@ class BrokenPortTest extends Incident {
         JsonObject body = chat.accepted.get(0);
         assertThat(body.getString("text")).startsWith("Port LP.ORDERS (reads ORDERS): stopped by a message at ")
                     .endsWith("https://console.example/backstop/port?name=LP.ORDERS");
-        assertThat(body.getString("reason")).contains("cannot book ****************");
+        assertThat(body.getString("reason")).startsWith("java.lang.IllegalStateException at " + getClass().getName());
+        assertThat(body.toString()).doesNotContain("cannot book", "41111111");
         assertThat(Files.readString(Path.of("../docs/reference/signals.md")))
                 .contains(body.keySet().stream().map(field -> "\"" + field + "\":").toList());
     }

@@ -92,7 +92,7 @@ class CheckTest extends Incident {
 
         sender.put("ORDERS", Sender.text("hopeless 2"));
         await().untilAsserted(() -> assertThat(check().text()).contains("WARNING NOTHING_COMMITS",
-                "several messages have failed; the last cause was: java.lang.IllegalStateException: sold out"));
+                "several messages have failed; cause: java.lang.IllegalStateException: sold out"));
 
         fixed = true;
         sender.put("ORDERS", Sender.text("good"));
@@ -133,7 +133,7 @@ class CheckTest extends Incident {
         sender.put("ORDERS", Sender.text("good"));
 
         await().untilAsserted(() -> assertThat(check().text()).contains("WARNING NOTHING_COMMITS",
-                "its commits fail; the last cause was: prepare refused", "max_prepared_transactions"));
+                "its commits fail; cause: prepare refused", "max_prepared_transactions"));
     }
 
     @Test

@@ -139,7 +139,6 @@ class ConfidentialDataTest extends Incident {
 
     @Test
     void limitedViewersGetClassesAndFramesAndCannotSearchTheRest() throws Exception {
-        rules.set("limit viewers");
         FailedMessage row = failOne();
         List<Object> everything = everything(row, new Ports(MBEANS));
 

@@ -55,9 +55,9 @@ class FailingMessagesTest extends WatchedOrders {
                 console.page(PORT), command("fleet"), console.send("GET /check"))).allSatisfy(view ->
                 assertThat(view).contains("30 messages keep failing", "; the earliest move is at"));
 
-        assertThat(List.of(chat.accepted.get(0).getString("reason"), console.overview()))
-                .allMatch(view -> view.contains("IOException: no exchange rate"));
-        assertThat(chat.accepted.get(0).getString("text")).doesNotContain("exchange rate");
+        assertThat(console.overview()).contains("IOException: no exchange rate");
+        assertThat(chat.accepted.get(0).getString("reason")).startsWith("java.io.IOException at ");
+        assertThat(chat.accepted.get(0).toString()).doesNotContain("exchange rate");
         assertThat(List.of(console.overview(), console.page(PORT))).noneMatch(page -> page.contains(" UTC"));
         fixed = true;
         pass(180);

@@ -40,7 +40,7 @@ class FailureGroupsTest extends Incident {
             assertThat(detail.content().bytes()).asString(StandardCharsets.UTF_8).startsWith("price");
             assertThat(journal.failures(detail.journalKey())).hasSize(1);
         });
-        assertThat(list(MessageQuery.ALL.withContent("", "", "SOLD OUT"), VIEWER)).hasSize(3);
+        assertThat(list(MessageQuery.ALL.withContent("", "", "SOLD OUT"), OPERATOR)).hasSize(3);
     }
 
     @Test

@@ -42,7 +42,7 @@ class GroupTextsTest extends Incident {
         awaitDepth("BOQ", TEXTS.size());
         console.failures.messages().refresh();
 
-        assertThat(MessagePages.of(console, Http.get("/failures", null).as(Http.VIEWER)))
+        assertThat(MessagePages.of(console, Http.get("/failures", null).as(Http.OPERATOR)))
                 .containsSubsequence(PATTERN, "For example:", "code: 503").containsOnlyOnce("For example:")
                 .contains("sold out");
         assertThat(console.text("/failure-groups?split=true")).containsSubsequence("example", PATTERN, "code: 503");

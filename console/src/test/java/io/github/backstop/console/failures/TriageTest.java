@@ -118,8 +118,8 @@ class TriageTest extends Incident {
         journal.flush();
 
         for (String text : List.of("NEEDLE", "Base.book", "Far.call", "OrderBean")) {
-            assertThat(list(MessageQuery.ALL.withContent("", "", text), VIEWER)).as(text)
-                    .extracting(FailedMessage::id).containsExactly(row.id());
+            assertThat(list(MessageQuery.ALL.withContent("", "", text), text.equals("NEEDLE") ? OPERATOR : VIEWER))
+                    .as(text).extracting(FailedMessage::id).containsExactly(row.id());
         }
         assertThat(list(MessageQuery.ALL.withContent("shop=north", "", "needle"))).hasSize(1);
         assertThat(list(MessageQuery.ALL.withContent("shop=south", "", "needle"))).isEmpty();

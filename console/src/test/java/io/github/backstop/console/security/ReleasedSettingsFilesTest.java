@@ -68,7 +68,7 @@ class ReleasedSettingsFilesTest {
                 .isEqualTo("CUST123456********; born **/02/**** ********* pin=** name=**");
         assertThat(privacy.warnings()).map(warning -> warning.split(":", 2)[0])
                 .containsExactly("BSTP2301W privacy file, line 8", "BSTP2301W privacy file, line 9");
-        assertThat(privacy.limitsViewers()).isFalse();
+        assertThat(privacy.limitsViewers()).isTrue();
         assertThat(privacy.allowsOriginals()).isFalse();
     }
 

@@ -121,6 +121,9 @@ public final class FakePort {
             status.putAll(statusFields);
             return status;
         }
+        if (method.equals("eraseMessage")) {
+            return false;
+        }
         if (method.equals("getCondition")) {
             return new FakeStatus(attributes).condition().name();
         }

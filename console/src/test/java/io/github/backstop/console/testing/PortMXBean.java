@@ -141,6 +141,8 @@ public interface PortMXBean {
 
     String getCluster();
 
+    boolean eraseMessage(String messageId);
+
     /** Composite data in JMX, as all of these. */
     interface Failure {
         String getMessageId();

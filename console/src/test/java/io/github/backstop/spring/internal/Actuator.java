@@ -12,6 +12,11 @@ public final class Actuator {
         return EndpointPort.of(port);
     }
 
+    /** Returns the port's line in the health indicator that can be DOWN. */
+    public static String healthDetail(ListenerPortMXBean port) {
+        return PortsHealth.detail(port, PortsHealth.cause(port));
+    }
+
     public static String health(ListenerPortMXBean port) {
         return PortsHealth.condition(port);
     }

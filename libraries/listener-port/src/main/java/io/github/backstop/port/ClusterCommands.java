@@ -2,6 +2,7 @@
 package io.github.backstop.port;
 
 import io.github.backstop.port.cluster.MemberPort;
+import io.github.backstop.port.internal.privacy.Sentence;
 import io.github.backstop.port.state.IllegalPortTransitionException;
 import io.github.backstop.port.state.PortState;
 import io.github.backstop.port.state.StoppedBy;
@@ -11,7 +12,7 @@ import java.util.Optional;
 record ClusterCommands(ListenerPort port, GuardedState guarded, Consumer consumer) implements MemberPort {
 
     @Override
-    public void stopAsMember(String reason) {
+    public void stopAsMember(Sentence reason) {
         guarded.change(() -> {
             switch (guarded.state().kind()) {
                 case STARTED, RECOVERING, HALF_OPEN ->

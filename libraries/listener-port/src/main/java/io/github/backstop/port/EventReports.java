@@ -118,7 +118,7 @@ final class EventReports implements PortEventListener {
 
     private void write(PortEvent event, String ending) {
         PortEvent written = new PortEvent(event.port(), event.from(), event.to(), event.message(),
-                event.text() + ending, event.failure());
+                event.text() + ending, event.plainText() + ending, event.failure());
         try {
             LOG.onEvent(written);
         } finally {

@@ -2,6 +2,7 @@
 package io.github.backstop.port;
 
 import io.github.backstop.port.event.PortMessage;
+import io.github.backstop.port.internal.privacy.Sentence;
 import io.github.backstop.port.policy.FailedDelivery;
 import io.github.backstop.port.policy.FailureCause;
 import io.github.backstop.port.settings.PortProperties;
@@ -9,6 +10,7 @@ import io.github.backstop.port.settings.PortSettings;
 import io.github.backstop.port.settings.RetryCounting;
 import io.github.backstop.port.state.PortIdentity;
 import io.github.backstop.port.state.PortState;
+import io.github.backstop.port.state.StoppedBy;
 
 /**
  * Chooses the message of a transition and fills in its facts.
@@ -17,40 +19,51 @@ import io.github.backstop.port.state.PortState;
  */
 record EventText(PortMessage message, String line) {
 
-    static EventText of(PortIdentity port, PortState from, PortState to, PortSettings settings, int inFlight,
-                        boolean nonDurable) {
+    /** @param reason of the new state, in either of its forms */
+    static EventText of(PortIdentity port, PortState from, PortState to, String reason, PortSettings settings,
+                        int inFlight, boolean nonDurable) {
         if (to instanceof PortState.Started) {
             return started(port, from, settings);
         } else if (to instanceof PortState.Stopping stopping) {
-            return text(port, PortMessage.STOPPING, stopping.by(), stopping.reason(), inFlight);
+            return text(port, PortMessage.STOPPING, stopping.by(), reason, inFlight);
         } else if (to instanceof PortState.Recovering recovering) {
-            return text(port, PortMessage.RECOVERING, recovering.reason(), recovering.attempt(),
+            return text(port, PortMessage.RECOVERING, reason, recovering.attempt(),
                     settings.recoveryRetries() == Integer.MAX_VALUE ? "unlimited" : settings.recoveryRetries(),
                     settings.recoveryInterval().toSeconds());
         }
-        if (to instanceof PortState.HalfOpen halfOpen) {
-            return text(port, PortMessage.HALF_OPEN, port.destination(), halfOpen.reason());
+        if (to instanceof PortState.HalfOpen) {
+            return text(port, PortMessage.HALF_OPEN, port.destination(), reason);
         }
-        return stopped(port, (PortState.Stopped) to, settings, nonDurable);
+        return stopped(port, to.stoppedBy(), reason, settings, nonDurable);
     }
 
-    static EventText staysStopped(PortIdentity port, PortState.Stopped stopped) {
-        return text(port, PortMessage.STAYS_STOPPED, stopped.by(), stopped.reason(), port.objectName());
+    static EventText staysStopped(PortIdentity port, StoppedBy by, String reason) {
+        return text(port, PortMessage.STAYS_STOPPED, by, reason, port.objectName());
     }
 
     /** "3 failed deliveries of message ID:414d51.. (maximumRetries=3); cause: ...". */
-    static String poison(FailedDelivery failure, PortSettings settings) {
+    static Sentence poison(FailedDelivery failure, PortSettings settings) {
         String rule = settings.retryCounting() == RetryCounting.RETRIES ? ", retryCounting=RETRIES" : "";
-        return failure.deliveryCount() + (failure.deliveryCount() == 1 ? " failed delivery" : " failed deliveries")
-                + message(failure) + " (maximumRetries=" + settings.maximumRetries() + rule + "); cause: "
-                + failure.cause().line();
+        String deliveries = failure.deliveryCount() == 1 ? " failed delivery" : " failed deliveries";
+        return cause(failure.cause()).between(failure.deliveryCount() + deliveries + message(failure)
+                + " (maximumRetries=" + settings.maximumRetries() + rule + "); cause: ", "");
+    }
+
+    static Sentence cause(FailureCause cause) {
+        return Sentence.quoting(cause.line(), cause.outline());
+    }
+
+    /** A bean's own words count as an exception's text, so the same rules mask and hide them. */
+    static Sentence beanAsked(String port, String messageId, String reason) {
+        String asked = "the bean asked for it, on message " + messageId;
+        return Sentence.quoting(asked + ": " + new FailureCause(asked, reason, "").shownFor(port).message(), asked);
     }
 
     /** "3 failed deliveries in a row (maxSequentialDeliveryFailures=2), the last of message ID:..; cause: ...". */
-    static String inARow(int count, String last, PortSettings settings) {
-        return count + (count == 1 ? " failed delivery" : " failed deliveries in a row") + " ("
+    static Sentence inARow(int count, Sentence last, PortSettings settings) {
+        return last.between(count + (count == 1 ? " failed delivery" : " failed deliveries in a row") + " ("
                 + PortProperties.MAX_SEQUENTIAL_DELIVERY_FAILURES.name() + "="
-                + settings.maxSequentialDeliveryFailures() + "), " + (count == 1 ? "" : "the last ") + last;
+                + settings.maxSequentialDeliveryFailures() + "), " + (count == 1 ? "" : "the last "), "");
     }
 
     /** With the root cause, where messaging providers put the reason code. */
@@ -61,8 +74,8 @@ record EventText(PortMessage message, String line) {
                 : own + "; root cause: " + root.exceptionClass() + ": " + root.message();
     }
 
-    static String last(FailedDelivery failure) {
-        return message(failure).strip() + "; cause: " + failure.cause().line();
+    static Sentence last(FailedDelivery failure) {
+        return cause(failure.cause()).between(message(failure).strip() + "; cause: ", "");
     }
 
     private static String message(FailedDelivery failure) {
@@ -81,11 +94,10 @@ record EventText(PortMessage message, String line) {
                 settings.describe(PortProperties.RETRY_COUNTING), settings.describe(PortProperties.MAXIMUM_SESSIONS));
     }
 
-    private static EventText stopped(PortIdentity port, PortState.Stopped stopped, PortSettings settings,
+    private static EventText stopped(PortIdentity port, StoppedBy by, String reason, PortSettings settings,
                                      boolean nonDurable) {
-        String reason = stopped.reason();
         Object jmx = port.objectName();
-        return switch (stopped.by()) {
+        return switch (by) {
             case OPERATOR -> stop(port, nonDurable, PortMessage.STOPPED_BY_OPERATOR, jmx);
             case POISON -> stop(port, nonDurable, PortMessage.STOPPED_BY_POISON, reason, jmx);
             case SEQUENTIAL_FAILURES -> stop(port, nonDurable, PortMessage.STOPPED_BY_FAILURES, reason, jmx);

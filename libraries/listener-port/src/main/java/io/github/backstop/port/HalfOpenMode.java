@@ -77,8 +77,8 @@ final class HalfOpenMode {
 
     void probeFailed(FailedDelivery failure) {
         consumer.beginStop(stoppedBy == StoppedBy.SEQUENTIAL_FAILURES ? stoppedBy : StoppedBy.POISON,
-                "the trial message failed too, as delivery " + failure.deliveryCount() + " "
-                        + EventText.last(failure), Optional.of(failure));
+                EventText.last(failure).between("the trial message failed too, as delivery "
+                        + failure.deliveryCount() + " ", ""), Optional.of(failure));
     }
 
     /** The message was processed, or somebody else has decided. */

@@ -10,6 +10,7 @@ import io.github.backstop.port.internal.poison.Outcome;
 import io.github.backstop.port.internal.poison.Suspect;
 import io.github.backstop.port.internal.poison.Trial;
 import io.github.backstop.port.internal.poison.Verdict;
+import io.github.backstop.port.internal.privacy.Sentence;
 import io.github.backstop.port.internal.strategy.FailureStrategy;
 import io.github.backstop.port.internal.strategy.PausingStrategy;
 import io.github.backstop.port.policy.DeliveryOutcome;
@@ -59,7 +60,7 @@ record Judgement(GuardedState guarded, Consumer consumer, PortOutages outages, F
         if (stops && (kind == Kind.STARTED || kind == Kind.RECOVERING)) {
             consumer.stopAtPoison(failure.get());
         } else if (countedInARow) {
-            stops |= stopIfTooManyInARow(failure.map(EventText::last).orElse(""), failure);
+            stops |= stopIfTooManyInARow(failure.map(EventText::last).orElse(Sentence.of("")), failure);
         }
         return stops ? Optional.empty() : failure;
     }
@@ -239,7 +240,7 @@ record Judgement(GuardedState guarded, Consumer consumer, PortOutages outages, F
         return outcome.failure();
     }
 
-    boolean stopIfTooManyInARow(String last, Optional<FailedDelivery> failure) {
+    boolean stopIfTooManyInARow(Sentence last, Optional<FailedDelivery> failure) {
         FailuresInARow inARow = guarded.deliveries.inARow();
         Kind kind = guarded.state().kind();
         if (kind != Kind.STARTED && kind != Kind.RECOVERING

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.port;
 
+import io.github.backstop.port.internal.privacy.Sentence;
 import io.github.backstop.port.internal.status.FleetStopWording;
 import io.github.backstop.port.state.PortState;
 import io.github.backstop.port.state.StoppedBy;
@@ -24,7 +25,8 @@ record OperatorStops(ListenerPort port, GuardedState guarded, Consumer consumer)
         }
         boolean replaces = guarded.isFleetStop(guarded.state());
         guarded.stoppedByFleet = false;
-        return replaces ? consumer.beginCancel(StoppedBy.OPERATOR, HERE) : port.stop(StoppedBy.OPERATOR, HERE);
+        return replaces ? consumer.beginCancel(StoppedBy.OPERATOR, Sentence.of(HERE))
+                : port.stop(StoppedBy.OPERATOR, HERE);
     }
 
     CompletableFuture<PortState> stopWithFleet(String operator) {

@@ -6,10 +6,12 @@ import io.github.backstop.port.event.PortMessage;
 import io.github.backstop.port.internal.mode.PortMode;
 import io.github.backstop.port.internal.platform.PayaraRecovery;
 import io.github.backstop.port.internal.poison.Retry;
+import io.github.backstop.port.internal.privacy.Sentence;
 import io.github.backstop.port.internal.recovery.AwaitedResource;
 import io.github.backstop.port.internal.recovery.RecoveryWait;
 import io.github.backstop.port.internal.status.Condition;
 import io.github.backstop.port.internal.status.FailingMessages;
+import io.github.backstop.port.internal.status.PortStatus;
 import io.github.backstop.port.internal.status.StatusDetails;
 import io.github.backstop.port.state.PortState;
 import java.lang.management.ManagementFactory;
@@ -86,6 +88,7 @@ public final class PortHealth {
             fields.putAll((expiring ? details.with(StatusDetails.Trait.EXPIRING) : details).fields());
             // Here too, because converting all settings is the largest cost of a console's periodic reading.
             fields.put("keepOrder", consumer.outages.mode().asMap().get("keepOrder"));
+            fields.put(PortStatus.PLAIN_REASON, sentence().plain());
             return fields;
         });
     }
@@ -210,13 +213,18 @@ public final class PortHealth {
 
     /** Returns the reason for the port's state, led by the news that a stopped port is being started. */
     public String reason() {
+        return sentence().whole();
+    }
+
+    private Sentence sentence() {
         String delay = guarded.read(() -> consumer.current() == null || isStarted() ? "" : consumer.current().delay);
         if (!delay.isEmpty()) {
-            return delay;
+            return Sentence.of(delay);
         }
         return guarded.read(() -> consumer.isStartUnderWay() && guarded.state() instanceof PortState.Stopped stopped
-                && stopped.by() != null ? "it is being started and is still connecting; it was stopped because: "
-                + stopped.cause() : state().reason());
+                && stopped.by() != null
+                ? stopped.why().between("it is being started and is still connecting; it was stopped because: ", "")
+                : state().sentence());
     }
 
     private String awaitedRecovery() {

@@ -4,6 +4,7 @@ package io.github.backstop.port;
 import io.github.backstop.port.event.PortHistory;
 import io.github.backstop.port.event.PortLog;
 import io.github.backstop.port.event.PortMessage;
+import io.github.backstop.port.internal.privacy.Sentence;
 import java.time.Clock;
 
 /** Writes what is not a change of state to the log and to the port's history. Call it outside the port's lock. */
@@ -15,5 +16,12 @@ record PortNotices(String port, PortHistory history, Clock clock) {
     void write(PortMessage message, String messageId, Object... facts) {
         LOG.write(message, port, facts);
         history.add(clock.instant(), message, message.text(port, facts), messageId == null ? "" : messageId, "");
+    }
+
+    /** For a log message whose facts are a message's id and a sentence about it. */
+    void writeQuoting(PortMessage message, String messageId, Sentence about) {
+        LOG.write(message, port, messageId, about.whole());
+        history.addQuoting(clock.instant(), message, message.text(port, messageId, about.plain()),
+                messageId == null ? "" : messageId, about.quote());
     }
 }

@@ -11,6 +11,7 @@ import io.github.backstop.port.internal.poison.RecentOutcomes;
 import io.github.backstop.port.internal.poison.Retry;
 import io.github.backstop.port.internal.poison.Suspect;
 import io.github.backstop.port.internal.poison.Trial;
+import io.github.backstop.port.internal.privacy.Sentence;
 import io.github.backstop.port.internal.rules.Fact;
 import io.github.backstop.port.internal.rules.QueueThreshold;
 import io.github.backstop.port.internal.status.Condition;
@@ -217,9 +218,9 @@ public final class PortOutages {
         }
         pause = new Pause(guarded.now(), failure, suspect, Math.max(tookMillis, lastSuccessMillis));
         if (suspected) {
-            String reason = "checking with other messages whether this is an outage, after the failure "
-                    + EventText.last(failure);
-            consumer.await(reason, text(PortMessage.OUTAGE_SUSPECTED, reason), Duration.ZERO, Optional.of(failure));
+            Sentence reason = EventText.last(failure)
+                    .between("checking with other messages whether this is an outage, after the failure ", "");
+            consumer.await(reason, PortMessage.OUTAGE_SUSPECTED, Duration.ZERO, Optional.of(failure));
         } else {
             awaitAttempt("");
         }
@@ -254,15 +255,12 @@ public final class PortOutages {
         outages += pause.attempt == 0 && (!atMessage || pause.suspect.known()) ? 1 : 0;
         pause.attempt++;
         pause.nextAttempt = guarded.now().plus(wait);
-        String reason = (atMessage ? "waiting at message " + pause.suspect.message().id() + ", which has failed"
-                : "paused by an outage") + "; cause: " + pause.last.cause().line() + trouble + "; attempt "
-                + pause.attempt + " follows after " + wait.toSeconds() + " s";
-        consumer.await(reason, text(atMessage ? PortMessage.WAITS_AT_MESSAGE : PortMessage.OUTAGE_PAUSED, reason), wait,
+        String what = atMessage ? "waiting at message " + pause.suspect.message().id() + ", which has failed"
+                : "paused by an outage";
+        Sentence reason = EventText.cause(pause.last.cause()).between(what + "; cause: ",
+                trouble + "; attempt " + pause.attempt + " follows after " + wait.toSeconds() + " s");
+        consumer.await(reason, atMessage ? PortMessage.WAITS_AT_MESSAGE : PortMessage.OUTAGE_PAUSED, wait,
                 Optional.of(pause.last));
-    }
-
-    private EventText text(PortMessage message, String reason) {
-        return new EventText(message, message.text(guarded.identity.name(), reason));
     }
 
     private void resume() {

@@ -2,6 +2,7 @@
 package io.github.backstop.port;
 
 import io.github.backstop.port.event.PortEvent;
+import io.github.backstop.port.internal.privacy.Sentence;
 import io.github.backstop.port.internal.rules.RestartRule;
 import io.github.backstop.port.settings.PortSettings;
 import io.github.backstop.port.state.PortState;
@@ -69,7 +70,7 @@ final class Restarts {
     }
 
     /** A further stop comes while the port is stopping. It takes over a stop that would end by itself. */
-    CompletableFuture<PortState> stopAgain(StoppedBy by, String reason) {
+    CompletableFuture<PortState> stopAgain(StoppedBy by, Sentence reason) {
         return !isDue() ? consumer.stopping() : consumer.stopping().thenCompose(stopped -> guarded.change(() ->
                 waitsIn(stopped) ? consumer.beginCancel(by, reason) : CompletableFuture.completedFuture(stopped)));
     }

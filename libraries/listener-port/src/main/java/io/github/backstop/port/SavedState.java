@@ -5,6 +5,7 @@ import io.github.backstop.port.event.PortEvent;
 import io.github.backstop.port.event.PortEventListener;
 import io.github.backstop.port.event.PortLog;
 import io.github.backstop.port.event.PortMessage;
+import io.github.backstop.port.internal.privacy.Sentence;
 import io.github.backstop.port.retention.LeftState;
 import io.github.backstop.port.retention.StateMemory;
 import io.github.backstop.port.settings.InitialState;
@@ -13,6 +14,7 @@ import io.github.backstop.port.settings.StateRetention;
 import io.github.backstop.port.state.PortState;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
@@ -113,6 +115,22 @@ final class SavedState implements PortEventListener {
     }
 
     /** A full disk is no problem for a state that it already holds. */
+    /** Removes the text from a saved stop that is about this message. */
+    synchronized void erase(String messageId) {
+        Change before = unsaved;
+        if (before != null || holds(left -> Sentence.names(left.reason(), messageId))) {
+            save(() -> {
+                if (before != null) {
+                    before.apply();
+                }
+                Optional<LeftState> kept = memory.read().filter(left -> Sentence.names(left.reason(), messageId));
+                if (kept.isPresent()) {
+                    write(kept.get().withoutQuote());
+                }
+            });
+        }
+    }
+
     private void write(LeftState left) throws IOException {
         try {
             if (memory.read().filter(left::meansTheSameAs).isPresent()) {

@@ -50,7 +50,9 @@ record StatusReading(PortHealth health, GuardedState guarded, Consumer consumer)
     private String cause(PortState state) {
         boolean disconnected = state instanceof PortState.Recovering recovering ? recovering.attempt() > 0
                 : state.stoppedBy() == StoppedBy.RECOVERY_EXHAUSTED;
-        return (disconnected ? Optional.ofNullable(guarded.connectionFailure).map(EventText::explain)
-                : guarded.failureBehindState.map(failure -> failure.cause().line())).orElse("");
+        if (disconnected) {
+            return Optional.ofNullable(guarded.connectionFailure).map(EventText::explain).orElse("");
+        }
+        return guarded.failureBehindState.map(failure -> failure.cause().line()).orElse(state.sentence().quote());
     }
 }

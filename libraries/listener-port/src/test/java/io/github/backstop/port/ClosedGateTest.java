@@ -49,7 +49,8 @@ class ClosedGateTest {
         assertThat(delivery.completed(ROLLED_BACK, new IllegalStateException("no factory"))).isEmpty();
 
         assertNothingCounted();
-        assertThat(port.history().get(0).text()).contains("does not count", "ID:1", "no factory");
+        assertThat(port.history().get(0).text()).contains("does not count", "ID:1");
+        assertThat(port.history().get(0).detail()).contains("no factory");
     }
 
     @Test

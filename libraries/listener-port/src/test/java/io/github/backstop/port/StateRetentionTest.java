@@ -3,6 +3,7 @@ package io.github.backstop.port;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.backstop.port.policy.DeliveryOutcome;
 import io.github.backstop.port.retention.LeftState;
 import io.github.backstop.port.retention.StateFile;
 import io.github.backstop.port.state.PortState.Kind;
@@ -11,11 +12,13 @@ import io.github.backstop.port.support.PortFixture;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** stateRetention: what outlasts the end of application and server, with its owner. */
 class StateRetentionTest {
@@ -80,6 +83,39 @@ class StateRetentionTest {
         before.port.close();
 
         assertThat(port("stateRetention", "ALL").open().port.state().kind()).isEqualTo(Kind.STARTED);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"POISON", "BEAN"})
+    void aKeptStopHasItsTextInAFieldOfItsOwnUntilItsMessageIsErased(StoppedBy by) {
+        String text = "no account for Ana";
+        PortFixture before = port("stateRetention", "ALL").open();
+        Delivery delivery = (Delivery) before.port.enter();
+        delivery.started(PortFixture.POISON, 1, false);
+        if (by == StoppedBy.BEAN) {
+            before.port.stopFor(PortFixture.POISON, text);
+            delivery.completed(DeliveryOutcome.COMMITTED, null);
+        } else {
+            delivery.completed(DeliveryOutcome.ROLLED_BACK, new IllegalStateException(text));
+        }
+        before.work.runAll();
+        before.port.close();
+
+        ListenerPort after = port("stateRetention", "ALL").open().port;
+
+        for (ListenerPort port : List.of(before.port, after)) {
+            assertThat(port.history()).noneMatch(entry -> entry.text().contains(text))
+                    .anyMatch(entry -> entry.detail().contains(text));
+        }
+        assertThat(after.health().status().get("reason")).contains(PortFixture.POISON).doesNotContain(text);
+        assertThat(after.health().status().get("cause")).contains(text);
+        assertThat(after.erase(PortFixture.POISON + "0")).isFalse();
+        assertThat(after.erase(PortFixture.POISON)).isTrue();
+        assertThat(after.state() + " " + after.history() + after.health().status()).doesNotContain(text);
+        after.close();
+        ListenerPort erased = port("stateRetention", "ALL").open().port;
+        assertThat(erased.state().stoppedBy()).isEqualTo(by);
+        assertThat(erased.state().reason()).contains(PortFixture.POISON).doesNotContain(text);
     }
 
     @Test

@@ -86,12 +86,12 @@ class OperatorIT {
         assertThat(run(viewer, "ports")).as(err.toString()).isZero();
         assertThat(out.toString()).contains("NIGHT", "STOPPED", "POISON");
         assertThat(run(viewer, "message", PORT, id)).isZero();
-        assertThat(out.toString()).contains("BackoutCount: 1", "IllegalArgumentException: cannot work with throw it",
-                "bodyShown: false").doesNotContain("body: throw it");
+        assertThat(out.toString()).contains("BackoutCount: 1", "IllegalArgumentException: (text hidden)",
+                "bodyShown: false").doesNotContain("throw it");
         assertThat(run(viewer, "move", PORT, id)).as("a viewer").isEqualTo(1);
         assertThat(err.toString()).contains("backstop-operator");
         assertThat(run(operator, "message", PORT, id)).isZero();
-        assertThat(out.toString()).contains("body: throw it");
+        assertThat(out.toString()).contains("body: throw it", "IllegalArgumentException: cannot work with throw it");
 
         assertThat(run(operator, "move", PORT, id)).as(err.toString()).isZero();
         assertThat(out.toString()).contains("was moved to backout queue NIGHT.BOQ");

@@ -100,8 +100,8 @@ class IncidentIT {
     void aViewerCanNeitherSeeNorSearchBodies() {
         String message = page();
         installation.logIn(VIEWER, message);
-        browser.awaitText("main", "could not book ORD-102500", "Only operators can see message bodies");
-        assertThat(browser.source()).doesNotContain("CARDHOLDER", "Resend");
+        browser.awaitText("main", "IllegalStateException: (text hidden)", "Only operators can see message bodies");
+        assertThat(browser.source()).doesNotContain("CARDHOLDER", "could not book", "Resend");
 
         for (String path : List.of("messages?body=CARDHOLDER", "api/failed-messages?body=CARDHOLDER",
                 "api/failed-messages/export?all=true", "confirm?all=true", message.replace("message?", "edit?"),

@@ -92,10 +92,11 @@ abstract class ConsoleContract extends DeadLettersContract {
         assertThat(operator.run("download " + id)).isEqualTo(body);
         assertThat(operator.run("export-failed " + id)).contains("MQMESSAGE");
         assertThat(operator.run("message LP.INVOICES " + found.query("/messages/0/messageId"))).contains(body);
-        assertThat(operator.get("message?id=" + id).body()).contains(order);
+        assertThat(operator.get("message?id=" + id).body()).contains(order, "the ledger is closed");
 
-        assertThat(viewer.run("failed-message " + id)).contains("the ledger is closed").doesNotContain(order);
-        assertThat(viewer.get("message?id=" + id).body()).contains("the ledger is closed").doesNotContain(order);
+        for (String shown : List.of(viewer.run("failed-message " + id), viewer.get("message?id=" + id).body())) {
+            assertThat(shown).contains("IllegalStateException").doesNotContain(order, "the ledger is closed");
+        }
         assertThat(viewer.run("failed-messages --text " + order)).doesNotContain(id);
         for (String path : List.of("failed-messages?body=" + order, "failed-message/body?id=" + id,
                 "failed-messages/export?all=true")) {

@@ -64,7 +64,7 @@ final class TextViews {
                     job.refused(), job.operator()));
         } else if (answer instanceof JournalPage page) {
             return table(page.entries(), entry -> new EntryRow(entry.at(), entry.kind(), entry.server(), entry.port(),
-                    entry.operator(), entry.messageId(), entry.text()));
+                    entry.operator(), entry.messageId(), joined(entry.text(), "; ", entry.detail())));
         } else if (answer instanceof CheckReport report) {
             return new Message(report.text());
         }

@@ -9,4 +9,6 @@ public record HistoryEntry(
         @Schema(description = "Of the log line: BSTP0012W, say.") String id,
         @Schema(description = "Of the message that it is about, or empty.") String messageId,
         @Schema(description = "Who asked for it; empty if nobody did.") String operator,
-        @Schema(description = "What happened, and why.") String text) { }
+        @Schema(description = "What happened, and why.") String text,
+        @Schema(description = "The exception's text or the bean's reason behind it; empty for viewers.")
+        String detail) { }

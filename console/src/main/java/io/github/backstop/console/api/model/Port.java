@@ -20,7 +20,8 @@ public record Port(
                 enumeration = {"STARTED", "STOPPING", "STOPPED", "RECOVERING", "HALF_OPEN"}) String state,
         @Schema(description = "ISO-8601, UTC; empty if there is none.") String stateSince,
         @Schema(description = "Who stopped it: POISON or OPERATOR, say; empty if nobody did.") String stoppedBy,
-        @Schema(description = "Why it is in its state; empty while it is started.") String reason,
+        @Schema(description = "Why it is in its state, without the text that cause has; empty while it is started.")
+        String reason,
         @Schema(description = "What to do if starting the port does not help; otherwise empty.")
         String advice,
         @Schema(description = "Application and bean that it delivers to.") String application,
@@ -73,7 +74,7 @@ public record Port(
         @Schema(description = "Why a depth is unknown; usually empty.") String unknownDepths,
         @Schema(description = "FLEET after Stop everywhere, SERVER for any other stop, or NONE.") String scope,
         @Schema(description = "What it waits for, such as START or OUTAGE, separated by commas.") String waitsFor,
-        @Schema(description = "The exception behind its condition; may be empty.") String cause,
+        @Schema(description = "The exception or the bean's reason behind its condition; may be empty.") String cause,
         @Schema(description = "What is wrong, in a sentence; empty if it is healthy.") String diagnosis,
         @Schema(description = "What it will do; empty if it is healthy.") String outlook,
         @Schema(description = "What an operator should do; empty if it is healthy.") String action,

@@ -7,7 +7,7 @@ import io.github.backstop.fleet.internal.journal.JournalEntry;
 import io.github.backstop.fleet.internal.journal.JournalUnavailableException;
 import io.github.backstop.fleet.internal.journal.MessageKey;
 import io.github.backstop.fleet.internal.queues.ScannedMessage;
-import io.github.backstop.fleet.internal.text.ViewerLimit;
+import io.github.backstop.port.internal.privacy.ViewerLimit;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;

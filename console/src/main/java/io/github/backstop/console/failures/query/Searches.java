@@ -13,7 +13,7 @@ import io.github.backstop.fleet.internal.journal.OperatorAction;
 import io.github.backstop.fleet.internal.journal.SharedDatabase;
 import io.github.backstop.fleet.internal.queues.ContentFilter;
 import io.github.backstop.fleet.internal.queues.PortDirectory;
-import io.github.backstop.fleet.internal.text.ViewerLimit;
+import io.github.backstop.port.internal.privacy.ViewerLimit;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -15,7 +15,7 @@ import io.github.backstop.fleet.internal.journal.Journal;
 import io.github.backstop.fleet.internal.journal.JournalStatus;
 import io.github.backstop.fleet.internal.member.Fleet;
 import io.github.backstop.fleet.internal.member.FleetPort;
-import io.github.backstop.fleet.internal.text.ViewerLimit;
+import io.github.backstop.port.internal.privacy.ViewerLimit;
 import jakarta.inject.Inject;
 import jakarta.servlet.annotation.WebServlet;
 import java.util.List;

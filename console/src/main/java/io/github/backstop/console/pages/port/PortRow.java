@@ -167,7 +167,7 @@ public record PortRow(PortSignals signals, QueueFigures queues, ActivityChart ch
         String whole = reason;
         if (!cause.isEmpty()) {
             String chain = isBlocked() ? port().lastFailure() : cause; // the former has more frames
-            whole = reason.equals(cause) ? chain : (reason.replace(cause, "see below") + "\n" + chain).strip();
+            whole = cause.startsWith(reason) ? chain : (reason.replace(cause, "see below") + "\n" + chain).strip();
         }
         return whole.equals(first.cause()) ? "" : whole;
     }

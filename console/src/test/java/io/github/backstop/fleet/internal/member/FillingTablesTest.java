@@ -87,7 +87,7 @@ class FillingTablesTest {
                         .containsExactly("filling firing CLAIMS", "filling resolved CLAIMS");
             });
             assertThat(chat.accepted).extracting(body -> body.getString("reason"))
-                    .contains("most frequent cause: shop.NoStock: sold out");
+                    .contains("most frequent cause: shop.NoStock: (text hidden)");
         }
         assertThat(server.fleet.known().all()).containsOnlyKeys("LP.CLAIMS", ORDERS, REFUNDS);
     }

@@ -127,7 +127,11 @@ public final class TestServer implements AutoCloseable {
 
     /** Returns the answer in the form that the command asks for. */
     public String text(String target) {
-        return api.send(Http.get("/api", target).header("Accept", "text/plain").as(Http.OPERATOR)).body.toString();
+        return text(target, Http.OPERATOR);
+    }
+
+    public String text(String target, Caller caller) {
+        return api.send(Http.get("/api", target).header("Accept", "text/plain").as(caller)).body.toString();
     }
 
     private Http exchange(String line, Caller caller) {

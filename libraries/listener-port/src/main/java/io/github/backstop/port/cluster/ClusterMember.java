@@ -283,7 +283,7 @@ public final class ClusterMember implements PortEventListener, AutoCloseable {
             starts = stoppedWith != 0 && stoppedWith <= state.everywhere();
         }
         if (stop.isPresent()) {
-            port.stopAsMember(stop.get().text());
+            port.stopAsMember(stop.get().sentence());
         } else if (starts) {
             port.startAsMember();
         }

@@ -1,7 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.port.cluster;
 
+import io.github.backstop.port.internal.privacy.Sentence;
+import io.github.backstop.port.state.StoppedBy;
 import java.time.Instant;
+import java.util.stream.Stream;
 
 /**
  * A stop that covers all members of a cluster.
@@ -17,7 +20,10 @@ public record MemberStop(long generation, String member, String by, String reaso
                          int deliveryCount, Instant at) {
 
     /** For operators of another member. */
-    public String text() {
-        return member + " was stopped (" + by + ", " + at + "): " + reason;
+    public Sentence sentence() {
+        // A later release may have a cause that this one does not know.
+        Sentence why = Stream.of(StoppedBy.values()).filter(known -> known.name().equals(by)).findFirst()
+                .map(known -> known.savedReason(reason)).orElseGet(() -> Sentence.split(reason));
+        return why.between(member + " was stopped (" + by + ", " + at + "): ", "");
     }
 }

@@ -55,7 +55,8 @@ record JournalRecord(List<String> fields, int rows, boolean bulk) {
         String operator = Objects.requireNonNullElse(entry.operator(), "");
         String kind = move ? "MOVE" : operator.isEmpty() ? "EVENT" : "ACTION";
         List<String> fields = new ArrayList<>(List.of("kind", kind, "at", entry.at().toString(), "port", port,
-                "code", entry.id(), "text", cut(entry.text()), "operator", cut(operator)));
+                "code", entry.id(), "text", cut(entry.text()), "operator", cut(operator),
+                "trace", cut(entry.detail())));
         messageIds.forEach(id -> Collections.addAll(fields, "messageId", cut(id)));
         return new JournalRecord(fields, Math.max(1, messageIds.size()), move);
     }

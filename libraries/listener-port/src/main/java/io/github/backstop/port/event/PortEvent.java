@@ -13,11 +13,12 @@ import java.util.Optional;
 /**
  * One transition of a port. Log line, JMX notification and every other listener are made from the same event.
  *
- * @param text    the log line
- * @param failure the failed delivery behind the transition, if there is one
+ * @param text      the log line
+ * @param plainText the same without the text that its state quotes
+ * @param failure   the failed delivery behind the transition, if there is one
  */
 public record PortEvent(PortIdentity port, PortState from, PortState to, PortMessage message, String text,
-                        Optional<FailedDelivery> failure) {
+                        String plainText, Optional<FailedDelivery> failure) {
 
     /** The facts of the event for programs: text only, so that they cross class loaders. */
     public Map<String, String> data() {

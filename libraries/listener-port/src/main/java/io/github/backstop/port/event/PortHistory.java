@@ -2,6 +2,7 @@
 package io.github.backstop.port.event;
 
 import io.github.backstop.port.policy.FailedDelivery;
+import io.github.backstop.port.text.SafeText;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -27,15 +28,30 @@ public final class PortHistory implements PortEventListener {
 
     @Override
     public void onEvent(PortEvent event) {
-        add(event.to().since(), event.message(), event.text(),
-                event.failure().map(FailedDelivery::messageId).orElse(""), "");
+        addQuoting(event.to().since(), event.message(), event.plainText(),
+                event.failure().map(FailedDelivery::messageId).orElse(""), event.to().sentence().quote());
     }
 
     /** @param line as {@link PortMessage#text} made it for this port */
     public synchronized void add(Instant at, PortMessage message, String line, String messageId, String operator) {
+        add(new HistoryEntry(at, message.id(), text(message, line), messageId, operator),
+                Stream.ofNullable(messageId).toList());
+    }
+
+    /** @param detail the exception's text or the bean's reason, which the line must not have */
+    public void addQuoting(Instant at, PortMessage message, String line, String messageId, String detail) {
+        add(new HistoryEntry(at, message.id(), text(message, line), messageId, "", SafeText.line(detail)),
+                List.of(messageId));
+    }
+
+    private String text(PortMessage message, String line) {
         String prefix = message.prefix(port);
-        add(new HistoryEntry(at, message.id(), line.startsWith(prefix) ? line.substring(prefix.length()) : line,
-                messageId, operator), Stream.ofNullable(messageId).toList());
+        return line.startsWith(prefix) ? line.substring(prefix.length()) : line;
+    }
+
+    /** Removes a message's moves and events, and returns whether it had any. */
+    public synchronized boolean erase(String messageId) {
+        return entries.removeIf(entry -> entry.isErasedWith(messageId));
     }
 
     /** Adds one entry here, and one for each of the messages to the journal. */

@@ -4,6 +4,8 @@ package io.github.backstop.port.management;
 import io.github.backstop.port.ListenerPort;
 import io.github.backstop.port.event.PortLog;
 import io.github.backstop.port.event.PortMessage;
+import io.github.backstop.port.internal.privacy.Sentence;
+import io.github.backstop.port.internal.privacy.ViewerLimit;
 import io.github.backstop.port.internal.status.Condition;
 import io.github.backstop.port.internal.status.PortStatus;
 import io.github.backstop.port.internal.status.PortStatus.Scope;
@@ -17,9 +19,13 @@ import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import javax.management.InstanceAlreadyExistsException;
 import javax.management.JMException;
 import javax.management.MBeanServer;
@@ -110,7 +116,9 @@ public final class LeftPort {
 
     private static Shown register(MBeanServer server, ObjectName name, Map<String, Object> shown) throws JMException {
         ListenerPortMXBean view = (ListenerPortMXBean) Proxy.newProxyInstance(LeftPort.class.getClassLoader(),
-                new Class<?>[] {ListenerPortMXBean.class}, (self, method, arguments) -> answer(shown, method));
+                new Class<?>[] {ListenerPortMXBean.class}, (self, method, arguments) ->
+                        method.getName().equals("eraseMessage") ? erase(shown, (String) arguments[0])
+                                : answer(shown, method));
         StandardMBean bean = new StandardMBean(view, ListenerPortMXBean.class, true);
         server.registerMBean(bean, name);
         return () -> {
@@ -127,6 +135,24 @@ public final class LeftPort {
     /** And not the port itself, which takes the place of what is shown. */
     static boolean isShown(MBeanServer server, ObjectName name) throws JMException {
         return server.isRegistered(name) && STOPPED_BY.equals(server.getAttribute(name, "StoppedBy"));
+    }
+
+    private static boolean erase(Map<String, Object> shown, String messageId) {
+        boolean failedLast = messageId.equals(shown.get("getLastFailedMessageId"));
+        if (failedLast) {
+            shown.put("getLastFailure", ViewerLimit.classesAndFrames((String) shown.get("getLastFailure")));
+        }
+        if (messageId.equals(shown.get("getLastMovedMessageId"))) {
+            shown.put("getLastMove", Sentence.split((String) shown.get("getLastMove")).plain());
+        }
+        // These can quote any message, and nothing here can make them again without that one.
+        Stream.of("getWaitingMessages", "getWaitingGroups").forEach(getter -> shown.put(getter, List.of()));
+        shown.put("getFailingCause", "");
+        List<OpenHistoryEntry> history = ((List<?>) shown.get("getHistory")).stream().map(OpenHistoryEntry.class::cast)
+                .collect(Collectors.toCollection(ArrayList::new));
+        boolean hadEvents = history.removeIf(entry -> entry.isErasedWith(messageId));
+        shown.put("getHistory", history);
+        return failedLast || hadEvents;
     }
 
     private static Object answer(Map<String, Object> shown, Method method) {

@@ -79,6 +79,11 @@ abstract class ManagedRetries implements ListenerPortMXBean {
     }
 
     @Override
+    public boolean eraseMessage(String messageId) {
+        return port.erase(messageId);
+    }
+
+    @Override
     public void removedElsewhere(String messageId) {
         port.waiting().removedElsewhere(messageId);
     }

@@ -124,6 +124,22 @@ public record ExceptionChain(List<Link> links, int mqReason) {
                 MAX_TRACE / links.size())).collect(Collectors.joining("\nCaused by: "));
     }
 
+    /** Returns the class and the codes that are nearest to the root cause. */
+    String outline(String orElse) {
+        String name = links.isEmpty() ? orElse : links.get(0).exceptionClass();
+        String codes = "";
+        for (Link link : links) {
+            // The causes in the interceptor's report were parsed from a message, which may only look like a chain.
+            if (!link.frames().isEmpty()) {
+                name = link.exceptionClass();
+            }
+            if (!link.codes().isEmpty()) {
+                codes = " [" + link.codes() + "]";
+            }
+        }
+        return name + codes;
+    }
+
     /** Returns what the wrappers add to the root cause, innermost first. */
     String wrappers() {
         StringBuilder text = new StringBuilder();

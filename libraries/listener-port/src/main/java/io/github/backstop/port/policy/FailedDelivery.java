@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.port.policy;
 
+import io.github.backstop.port.internal.privacy.Privacy;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -28,6 +29,12 @@ public record FailedDelivery(String messageId, int deliveryCount, FailureCause c
 
     public FailedDelivery withFingerprint(Fingerprint value) {
         return new FailedDelivery(messageId, deliveryCount, cause, at, rejection, value);
+    }
+
+    /** Returns this failure without the texts of its exceptions and its bean. */
+    public FailedDelivery withoutTexts() {
+        return new FailedDelivery(messageId, deliveryCount, cause.withoutTexts(), at,
+                rejection.map(asked -> new Rejection(asked.queue(), Privacy.HIDDEN)), fingerprint);
     }
 
     /** Returns a key that differs between messages which share an id. */

@@ -38,6 +38,15 @@ public final class FailedMessages {
                 .reduce((earlier, later) -> later));
     }
 
+    /** Keeps the counts and times of all messages with this id, and returns whether any had a text. */
+    public synchronized boolean eraseTexts(String messageId) {
+        List<FailedMessage> found = byId.values().stream()
+                .filter(message -> message.last().messageId().equals(messageId))
+                .filter(message -> !message.last().equals(message.last().withoutTexts())).toList();
+        found.forEach(one -> byId.put(one.last().key(), new FailedMessage(one.last().withoutTexts(), one.times())));
+        return !found.isEmpty();
+    }
+
     public synchronized void forget(String messageId) {
         byId.remove(messageId);
     }

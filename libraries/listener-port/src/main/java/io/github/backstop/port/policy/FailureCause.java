@@ -71,9 +71,10 @@ public record FailureCause(String exceptionClass, String message, String stackTo
 
     /** Returns this cause without its messages if the privacy file hides the port, and otherwise as it is. */
     public FailureCause shownFor(String port) {
-        if (!Privacy.ofThisServer().hides(port)) {
-            return this;
-        }
+        return Privacy.ofThisServer().hides(port) ? withoutTexts() : this;
+    }
+
+    public FailureCause withoutTexts() {
         return new FailureCause(exceptionClass, hidden(message), stackTop, new ExceptionChain(chain.links().stream()
                 .map(link -> new ExceptionChain.Link(link.exceptionClass(), hidden(link.message()), link.frames(),
                         link.codes())).toList(), chain.mqReason()), ownFrame);
@@ -110,11 +111,23 @@ public record FailureCause(String exceptionClass, String message, String stackTo
 
     /** As {@link #text()}, with one frame: the application's own if it is known, or else the one that threw. */
     public String line() {
+        return text(frame());
+    }
+
+    /** Returns the class, the codes and one frame, which anybody may see. */
+    public String outline() {
+        if (!isKnown()) {
+            return NO_EXCEPTION;
+        }
+        return chain.outline(exceptionClass) + (frame().isEmpty() ? "" : FRAME + frame());
+    }
+
+    private String frame() {
         if (!ownFrame.isEmpty()) {
-            return text(ownFrame);
+            return ownFrame;
         }
         int end = stackTop.indexOf(FRAME);
-        return text(end < 0 ? stackTop : stackTop.substring(0, end));
+        return end < 0 ? stackTop : stackTop.substring(0, end);
     }
 
     private String text(String frames) {

@@ -24,6 +24,11 @@ public record LeftState(StoppedBy by, Instant since, String reason, boolean byFl
         return new LeftState(by, since, reason, stoppedByFleet);
     }
 
+    /** Returns this stop without the exception or the bean's reason that it quotes. */
+    public LeftState withoutQuote() {
+        return new LeftState(by, since, by.savedReason(reason).plain(), byFleet);
+    }
+
     public boolean isStarted() {
         return by == null;
     }

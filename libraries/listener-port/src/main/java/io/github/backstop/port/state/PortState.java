@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.port.state;
 
+import io.github.backstop.port.internal.privacy.Sentence;
 import java.time.Instant;
 
 /** What a listener port is doing. {@link PortTransitions} says which state may follow which. */
@@ -11,7 +12,12 @@ public sealed interface PortState {
     Instant since();
 
     /** A sentence for the operator; empty while the port is started. */
-    String reason();
+    default String reason() {
+        return sentence().whole();
+    }
+
+    /** Returns the reason, with the text that it quotes in a field of its own. */
+    Sentence sentence();
 
     /** The states without their details, as management shows them. */
     enum Kind { STARTED, STOPPING, STOPPED, RECOVERING, HALF_OPEN }
@@ -24,13 +30,17 @@ public sealed interface PortState {
         }
 
         @Override
-        public String reason() {
-            return "";
+        public Sentence sentence() {
+            return Sentence.of("");
         }
     }
 
     /** No delivery is admitted any more; those that run are finishing. */
-    record Stopping(Instant since, StoppedBy by, String reason) implements PortState {
+    record Stopping(Instant since, StoppedBy by, Sentence sentence) implements PortState {
+        public Stopping(Instant since, StoppedBy by, String reason) {
+            this(since, by, Sentence.of(reason));
+        }
+
         @Override
         public Kind kind() {
             return Kind.STOPPING;
@@ -41,17 +51,21 @@ public sealed interface PortState {
      * Nothing is delivered, until the owner of the stop or an operator starts the port.
      *
      * @param by    null before and during the first start: nobody has stopped the port
-     * @param cause why it stopped
+     * @param why   why it stopped
      * @param next  what the port does by itself, to be read behind the cause; or empty
      */
-    record Stopped(Instant since, StoppedBy by, String cause, String next) implements PortState {
+    record Stopped(Instant since, StoppedBy by, Sentence why, String next) implements PortState {
         public Stopped(Instant since, StoppedBy by, String cause) {
-            this(since, by, cause, "");
+            this(since, by, Sentence.of(cause), "");
+        }
+
+        public String cause() {
+            return why.whole();
         }
 
         @Override
-        public String reason() {
-            return cause + next;
+        public Sentence sentence() {
+            return why.between("", next);
         }
 
         @Override
@@ -65,7 +79,11 @@ public sealed interface PortState {
      *
      * @param attempt number of that attempt, the first is 1; 0 if the port is paused by an outage instead
      */
-    record Recovering(Instant since, int attempt, String reason) implements PortState {
+    record Recovering(Instant since, int attempt, Sentence sentence) implements PortState {
+        public Recovering(Instant since, int attempt, String reason) {
+            this(since, attempt, Sentence.of(reason));
+        }
+
         @Override
         public Kind kind() {
             return Kind.RECOVERING;
@@ -74,6 +92,11 @@ public sealed interface PortState {
 
     /** After a pause one message is let in at a time, until one is processed or fails: that decides. */
     record HalfOpen(Instant since, String reason) implements PortState {
+        @Override
+        public Sentence sentence() {
+            return Sentence.of(reason);
+        }
+
         @Override
         public Kind kind() {
             return Kind.HALF_OPEN;

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.port.state;
 
+import io.github.backstop.port.internal.privacy.Sentence;
+
 /**
  * Who stopped a port. It is part of the state, because only that owner, or an operator, may start the port again;
  * without this rule a recovery or a timer would restart what a human has stopped on purpose.
@@ -36,5 +38,11 @@ public enum StoppedBy {
     /** Whether a port that this one has stopped may be started by {@code starter}. */
     public boolean mayBeStartedBy(StoppedBy starter) {
         return this != CLOSED && (starter == this || starter == OPERATOR);
+    }
+
+    /** Returns the reason of such a stop, given its whole form from a state file or from another server. */
+    public Sentence savedReason(String whole) {
+        boolean quotes = this == POISON || this == SEQUENTIAL_FAILURES || this == BEAN;
+        return quotes ? Sentence.split(whole) : Sentence.of(whole);
     }
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.spring.internal;
 
+import io.github.backstop.port.internal.privacy.ViewerLimit;
 import io.github.backstop.port.internal.status.PortStatus;
 import io.github.backstop.port.management.ListenerPortMXBean;
 
@@ -12,7 +13,17 @@ public record EndpointPort(String name, String destination, String state, String
     static EndpointPort of(ListenerPortMXBean port) {
         PortStatus status = PortStatus.read(port.getStatus());
         return new EndpointPort(port.getName(), port.getDestination(), status.state().name(), status.stoppedBy().text(),
-                port.isPaused(), port.getReason(), port.getDelivered(), port.getCommitted(), port.getRolledBack(),
+                port.isPaused(), reason(port), port.getDelivered(), port.getCommitted(), port.getRolledBack(),
                 port.getWaitingCount(), status.condition().label(), status.scope().name(), status.waitNames());
+    }
+
+    /** Whoever reads Actuator counts as a viewer. */
+    static String reason(ListenerPortMXBean port) {
+        return ViewerLimit.appliesTo(false)
+                ? ViewerLimit.sentence(port.getStatus().getOrDefault(PortStatus.PLAIN_REASON, "")) : port.getReason();
+    }
+
+    static String problem(ListenerPortMXBean port) {
+        return ViewerLimit.appliesTo(false) ? ViewerLimit.sentence(port.getProblem()) : port.getProblem();
     }
 }

@@ -48,10 +48,14 @@ final class PortsHealth {
             String cause = cause(port);
             isDown |= down.contains(cause);
             degraded |= !cause.isEmpty();
-            details.put(port.getName(), cause.isEmpty() ? port.getState()
-                    : cause + ": " + (port.isStalled() ? port.getProblem() : port.getReason()));
+            details.put(port.getName(), detail(port, cause));
         }
         return health.apply(isDown ? "DOWN" : degraded ? "DEGRADED" : "UP", details);
+    }
+
+    static String detail(ListenerPortMXBean port, String cause) {
+        return cause.isEmpty() ? port.getState()
+                : cause + ": " + (port.isStalled() ? EndpointPort.problem(port) : EndpointPort.reason(port));
     }
 
     /** Reports each port's condition. It is always UP, as a health group may exclude only {@link #report}. */
@@ -68,7 +72,7 @@ final class PortsHealth {
     }
 
     /** Returns why the port does not deliver; empty if it does. */
-    private static String cause(ListenerPortMXBean port) {
+    static String cause(ListenerPortMXBean port) {
         String stoppedBy = port.getStoppedBy();
         if (port.isPaused()) {
             return "PAUSED";

@@ -2,6 +2,7 @@
 package io.github.backstop.fleet.internal.journal;
 
 import io.github.backstop.fleet.internal.journal.FailureMatches.Candidate;
+import io.github.backstop.port.internal.privacy.Sentence;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -104,6 +105,20 @@ final class EntryQueries {
                 row.getString("server"), row.getString("port"), row.getString("code"),
                 kind == JournalEntry.Kind.ACTION ? row.getString("summary")
                         : StoredText.summary(row.getString("port"), failure.isPresent(), row.getString("summary")),
-                row.getString("operator_name"), row.getString("job"), row.getString("message_id"), failure);
+                row.getString("operator_name"), row.getString("job"), row.getString("message_id"), failure,
+                failure.isPresent() ? "" : StoredText.trace(row.getString("port"), row.getString("trace")));
+    }
+
+    /** Deletes a message's failures, moves and events, and returns their number. */
+    static int erase(Connection connection, String messageId) throws SQLException {
+        // A stop that a bean asked for, or that a restart or a cluster passed on, has the id only in its text.
+        List<Object[]> naming = new ArrayList<>();
+        Sql.query(connection, "select id, summary from backstop_entry where kind = 'EVENT' and message_id = '' "
+                + "and position(? in summary) > 0", row -> Map.entry(row.getLong("id"), row.getString("summary")),
+                messageId).stream().filter(event -> Sentence.names(event.getValue(), messageId))
+                .forEach(event -> naming.add(new Object[] {event.getKey()}));
+        Sql.batch(connection, "delete from backstop_entry where id = ?", naming);
+        return naming.size() + Sql.update(connection,
+                "delete from backstop_entry where message_id = ? and kind <> 'ACTION'", messageId);
     }
 }

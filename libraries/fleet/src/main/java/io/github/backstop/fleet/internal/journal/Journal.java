@@ -140,8 +140,7 @@ public final class Journal implements AutoCloseable {
         if (!flush()) {
             throw new JournalUnavailableException("entries are waiting to be written, so nothing was erased");
         }
-        int erased = database.transaction(connection -> Sql.update(connection,
-                "delete from backstop_entry where message_id = ? and kind <> 'ACTION'", messageId));
+        int erased = database.transaction(connection -> EntryQueries.erase(connection, messageId));
         String text = "erased the history (" + erased + (erased == 1 ? " entry)" : " entries)");
         audit(new OperatorAction(operator, "", "", text, List.of(messageId)));
         flush();

@@ -12,9 +12,15 @@ import java.util.Optional;
  * @param text    what happened; for a failure, its exceptions with their messages
  * @param job     the bulk operation that an action belongs to
  * @param failure present if the kind is FAILURE
+ * @param detail  for an event, the exception's text or the bean's reason behind it
  */
 public record JournalEntry(long id, Kind kind, Instant at, String server, String port, String code, String text,
-                           String operator, String job, String messageId, Optional<Failure> failure) {
+                           String operator, String job, String messageId, Optional<Failure> failure, String detail) {
+
+    public JournalEntry(long id, Kind kind, Instant at, String server, String port, String code, String text,
+            String operator, String job, String messageId, Optional<Failure> failure) {
+        this(id, kind, at, server, port, code, text, operator, job, messageId, failure, "");
+    }
 
     /** Each kind has its own retention quota, so that a flood of failures cannot push out the audit. */
     public enum Kind {

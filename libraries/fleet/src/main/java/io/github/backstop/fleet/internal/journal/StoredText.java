@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.fleet.internal.journal;
 
-import io.github.backstop.fleet.internal.text.ViewerLimit;
 import io.github.backstop.port.internal.privacy.Privacy;
+import io.github.backstop.port.internal.privacy.ViewerLimit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 

@@ -3,6 +3,8 @@ package io.github.backstop.fleet.internal.member;
 
 import io.github.backstop.fleet.internal.ports.PortStory;
 import io.github.backstop.fleet.internal.ports.PortView;
+import io.github.backstop.port.internal.cause.CauseLine;
+import io.github.backstop.port.internal.privacy.ViewerLimit;
 import io.github.backstop.port.internal.status.Condition;
 import io.github.backstop.port.internal.status.PortStatus;
 import io.github.backstop.port.internal.status.PortStatus.Scope;
@@ -60,6 +62,13 @@ public record PortCondition(PortStatus status, StatusDetails details, String ton
     /** Returns who stopped it, or an empty string. */
     public String summary() {
         return kind() == Condition.STARTING ? "" : PortStory.stoppedBy(status.stoppedBy());
+    }
+
+    /** Returns the class, the codes and the frame of the cause, which anybody may see; or an empty string. */
+    public String outline() {
+        // An earlier release gives none, and a port knows none of a stop before its restart.
+        return details.outline().isEmpty() ? ViewerLimit.classesAndFrames(CauseLine.of(status.cause()))
+                : details.outline();
     }
 
     public Condition kind() {

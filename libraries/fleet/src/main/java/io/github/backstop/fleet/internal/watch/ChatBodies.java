@@ -53,7 +53,7 @@ final class ChatBodies {
         return Json.createObjectBuilder().add("type", type);
     }
 
-    private static JsonObject parse(String body) {
+    static JsonObject parse(String body) {
         try (JsonReader reader = Json.createReader(new StringReader(body))) {
             return reader.readObject();
         }

@@ -72,7 +72,7 @@ final class Outbox {
             WatchMessage.DROPPED.log("it has waited for a day", waiting.body());
             return true;
         }
-        Webhook.Answer answer = webhook.post(waiting.body(), now);
+        Webhook.Answer answer = webhook.post(Notification.withoutTexts(waiting.body()), now);
         if (!answer.isFinal()) {
             answer.retryAfter().ifPresent(wait -> retryAfter(waiting, wait));
         }

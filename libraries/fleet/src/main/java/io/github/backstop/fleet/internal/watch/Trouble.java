@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
  * Something that the webhook reports, or its end.
  *
  * @param text      a sentence without any exception's text
- * @param reason    may quote an exception
+ * @param reason    the class, the codes and the frame of an exception, or the ids of log lines
  * @param messages  on the queue if that is the subject, or that keep failing for {@link Kind#FAILING}
  * @param condition of the port, unless it has been retired or the subject is a queue of failed messages
  * @param action    the code of its advice; empty if that never changes

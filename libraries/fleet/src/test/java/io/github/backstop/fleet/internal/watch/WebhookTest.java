@@ -136,6 +136,17 @@ class WebhookTest {
         assertThat(chat.accepted).containsExactly(json(BODY));
     }
 
+    @Test
+    void aNotificationThatAnEarlierReleaseLeftUnsentLosesTheExceptionsText() {
+        Outbox outbox = outbox();
+        add(outbox, BODY.replace("no stock", "stopped; cause: shop.NoStock: card 4111 at a.B.c(B.java:1)"));
+
+        outbox.send(NOW);
+
+        assertThat(chat.accepted).containsExactly(
+                json(BODY.replace("no stock", "stopped; cause: shop.NoStock: (text hidden) at a.B.c(B.java:1)")));
+    }
+
     @ParameterizedTest
     @CsvSource({"2, 3, 2", "600, 300, 1", "600, 601, 2"})
     void anotherServerObeysItToo(String header, int secondsLater, int requests) {

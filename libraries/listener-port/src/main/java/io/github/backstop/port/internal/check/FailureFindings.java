@@ -32,23 +32,25 @@ public final class FailureFindings {
             return Optional.empty();
         }
         FailureCause cause = now.lastFailure().get().cause();
-        String last = "; the last cause was: " + CauseLine.of(cause.line());
+        return Optional.of(ofFailure(subject, port, now, cause).because(CauseLine.of(cause.line())));
+    }
+
+    private static Finding ofFailure(String subject, ListenerPort port, PortSnapshot now, FailureCause cause) {
         String nothing = "it has committed nothing, and ";
         String remedy = "remove that cause, and check again once a good message has been processed";
         if (CommitFailure.PREPARE_REFUSED.is(cause)) {
-            return Optional.of(Rule.NOTHING_COMMITS.of(subject, nothing + "its commits fail" + last,
-                    remedy + "; PostgreSQL needs max_prepared_transactions above 0"));
+            return Rule.NOTHING_COMMITS.of(subject, nothing + "its commits fail",
+                    remedy + "; PostgreSQL needs max_prepared_transactions above 0");
         } else if (isPastOutage(port, now)) {
-            return Optional.of(Rule.MESSAGES_FAIL.of(subject, nothing + "has resumed after an outage" + last,
-                    "check again once this server has processed a good message"));
+            return Rule.MESSAGES_FAIL.of(subject, nothing + "has resumed after an outage",
+                    "check again once this server has processed a good message");
         } else if (port.counts().haveSeveralMessagesFailed()) {
-            return Optional.of(Rule.NOTHING_COMMITS.of(subject, nothing + "several messages have failed" + last,
-                    remedy));
+            return Rule.NOTHING_COMMITS.of(subject, nothing + "several messages have failed", remedy);
         } else if (port.outages().count() > 0) {
-            return Optional.of(Rule.NOTHING_COMMITS.of(subject, nothing + "has paused for an outage" + last, remedy));
+            return Rule.NOTHING_COMMITS.of(subject, nothing + "has paused for an outage", remedy);
         }
-        return Optional.of(Rule.MESSAGES_FAIL.of(subject, nothing + "one message has failed" + last,
-                "if that message is good, " + remedy));
+        return Rule.MESSAGES_FAIL.of(subject, nothing + "one message has failed",
+                "if that message is good, " + remedy);
     }
 
     /** The messages that failed have left the queue without a move, as when another server has processed them. */

@@ -13,8 +13,9 @@ import java.util.regex.Pattern;
  * @param subject such as {@code port LP.ORDERS}
  * @param text    what would happen
  * @param remedy  the setting or command that mends it
+ * @param cause   the exception behind it, which may quote a message; or empty
  */
-public record Finding(Severity severity, String rule, String subject, String text, String remedy) {
+public record Finding(Severity severity, String rule, String subject, String text, String remedy, String cause) {
 
     private static final Pattern MQSC = Pattern.compile(
             "(?:ALTER|DEFINE) (?:QMGR|(?:QLOCAL|CHANNEL)\\('[^']*'\\))(?: [A-Z]+\\([^)]*\\))+");
@@ -30,6 +31,14 @@ public record Finding(Severity severity, String rule, String subject, String tex
         UNCHECKED
     }
 
+    public Finding(Severity severity, String rule, String subject, String text, String remedy) {
+        this(severity, rule, subject, text, remedy, "");
+    }
+
+    public Finding because(String exception) {
+        return new Finding(severity, rule, subject, text, remedy, exception);
+    }
+
     public static Finding unchecked(String subject, String what, String remedy) {
         return new Finding(Severity.UNCHECKED, "", subject, what, remedy);
     }
@@ -41,10 +50,10 @@ public record Finding(Severity severity, String rule, String subject, String tex
 
     /** The adapter and the console share no class, so a finding crosses JMX as strings. */
     public String[] toRow() {
-        return new String[] {severity.name(), rule, subject, text, remedy};
+        return new String[] {severity.name(), rule, subject, text, remedy, cause};
     }
 
     public static Finding ofRow(String[] row) {
-        return new Finding(Severity.valueOf(row[0]), row[1], row[2], row[3], row[4]);
+        return new Finding(Severity.valueOf(row[0]), row[1], row[2], row[3], row[4], row.length > 5 ? row[5] : "");
     }
 }

@@ -35,6 +35,10 @@ public record FailureCount(int failures, int providerCount, boolean own, String 
         return own && providerCount == 0;
     }
 
+    FailureCount withoutTexts() {
+        return retry.map(Retry::withoutTexts).map(this::retrying).orElse(this);
+    }
+
     FailureCount putBack() {
         return new FailureCount(failures, 0, true, failsAlone, strikes, retry);
     }

@@ -162,6 +162,12 @@ public final class FailureRecord {
         return states;
     }
 
+    /** Returns whether the message had any. Its counts and clocks go on. */
+    public boolean eraseTexts(String messageId) {
+        states.change(messageId, FailureCount::withoutTexts);
+        return causes.eraseTexts(messageId);
+    }
+
     public synchronized void failed(FailedDelivery failure) {
         causes.failed(failure);
         gone.remove(failure.key());

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.port.internal.poison;
 
+import io.github.backstop.port.internal.cause.Variant;
+import io.github.backstop.port.internal.privacy.ViewerLimit;
 import java.time.Duration;
 import java.time.Instant;
 
@@ -23,6 +25,12 @@ public record Retry(Instant since, Suspect last, String cause, int tries, Durati
         return new Retry(now, new Suspect(message, Blame.UNKNOWN, "inherited", backoutCount, 0, now),
                 "inherited: it was backed out before this start, on another server or by a lost connection", 0,
                 Duration.ZERO, millis, -1);
+    }
+
+    Retry withoutTexts() {
+        Variant variant = last.group().variant();
+        Suspect erased = last.in(last.group().with(new Variant(variant.sqlState(), variant.errorCode(), "")));
+        return new Retry(since, erased, ViewerLimit.classesAndFrames(cause), tries, failedFor, lastMillis, period);
     }
 
     public MessageKey message() {

@@ -30,7 +30,8 @@ final class PrivacyFile {
     private final List<String> hiddenPorts = new ArrayList<>();
     private final List<String> warnings = new ArrayList<>();
     private int lineNumber;
-    private boolean hidesExceptionTexts;
+    private boolean limitsViewers;
+    private boolean allowsViewers;
     private boolean allowsOriginals;
 
     private PrivacyFile() {
@@ -49,10 +50,13 @@ final class PrivacyFile {
                 throw new IllegalArgumentException(rules.atLine(invalid.getMessage()), invalid);
             }
         }
-        if (rules.masks.isEmpty() && rules.hiddenPorts.isEmpty() && !rules.hidesExceptionTexts) {
+        if (rules.limitsViewers && rules.allowsViewers) {
+            throw new IllegalArgumentException("it has both limit viewers and allow texts-for-viewers; remove one");
+        }
+        if (rules.masks.isEmpty() && rules.hiddenPorts.isEmpty() && !rules.limitsViewers && !rules.allowsViewers) {
             throw new IllegalArgumentException("it has no rule that masks or hides anything");
         }
-        return new Rules(rules.masks, rules.fields, rules.hiddenPorts, rules.hidesExceptionTexts,
+        return new Rules(rules.masks, rules.fields, rules.hiddenPorts, !rules.allowsViewers,
                 rules.allowsOriginals, rules.warnings);
     }
 
@@ -73,10 +77,12 @@ final class PrivacyFile {
             case "mask field ..." -> addFields(words[2]);
             case "mask pattern ..." -> addPattern(PatternRule.of(BEFORE_PATTERN.matcher(written).replaceFirst("")));
             case "hide port ..." -> addPorts(words[2]);
-            case "limit viewers" -> hidesExceptionTexts = true;
+            case "limit viewers" -> limitsViewers = true; // the default, which files of earlier releases ask for
+            case "allow texts-for-viewers" -> allowsViewers = true;
             case "allow originals" -> allowsOriginals = true;
             default -> throw new IllegalArgumentException("expected mask card-numbers, mask email-addresses, mask "
-                    + "field NAME..., mask pattern REGEX, hide port NAME..., limit viewers or allow originals");
+                    + "field NAME..., mask pattern REGEX, hide port NAME..., allow originals or allow "
+                    + "texts-for-viewers");
         }
     }
 

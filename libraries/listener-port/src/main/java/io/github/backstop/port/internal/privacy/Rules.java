@@ -13,6 +13,6 @@ import java.util.Set;
  */
 record Rules(List<Mask> masks, Set<String> fields, List<String> hiddenPorts, boolean limitsViewers,
         boolean allowsOriginals, List<String> warnings) {
-    static final Rules NONE = new Rules(List.of(), Set.of(), List.of(), false, true, List.of());
+    static final Rules NONE = new Rules(List.of(), Set.of(), List.of(), true, true, List.of());
     static final Rules EVERYTHING = new Rules(List.of(Mask.EVERYTHING), Set.of(), List.of(), true, false, List.of());
 }

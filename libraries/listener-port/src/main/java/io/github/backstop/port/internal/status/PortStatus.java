@@ -12,10 +12,13 @@ import java.util.stream.Stream;
  * What a port is doing, as data. Views decide by it and make their sentences from it. The names of its constants cross
  * JMX and the fleet's tables to other releases, so they must not change, and an unknown one must do no harm.
  *
- * @param cause the exception behind the condition; empty if there is none, or if it came before a restart
+ * @param cause the exception or the bean's reason behind the condition; empty if there is none
  */
 public record PortStatus(Condition condition, State state, Stopper stoppedBy, Scope scope, Set<Wait> waitsFor,
         String cause) {
+
+    /** The key, beside {@link #fields}, of the port's reason without the text that {@code cause} has. */
+    public static final String PLAIN_REASON = "reason";
 
     /** A port's own states, and two that only a console knows. */
     public enum State { STARTED, STOPPING, STOPPED, RECOVERING, HALF_OPEN, MISSING, UNKNOWN }

@@ -187,6 +187,14 @@ class PrivacyTest {
     }
 
     @Test
+    void soDoesOneThatBothLimitsViewersAndAllowsThemTheTexts() throws IOException {
+        Privacy privacy = rules("limit viewers\nallow texts-for-viewers");
+
+        assertThat(privacy.problem()).contains("remove one");
+        assertThat(privacy.limitsViewers()).isTrue();
+    }
+
+    @Test
     void soDoesAMissingOne() {
         assertThat(Privacy.read(directory.resolve("missing").toString()).text("abc")).isEqualTo("***");
     }
@@ -194,6 +202,17 @@ class PrivacyTest {
     @Test
     void aPatternThatOverflowsTheStackHidesTheWholeText() throws IOException {
         assertThat(rules("mask pattern (?:a|bc)*d").text("abc".repeat(500_000))).doesNotContain("a");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"limit viewers, true", "mask card-numbers, true", "allow texts-for-viewers, false"})
+    void onlyItsOwnRuleGivesViewersTheTexts(String rule, boolean limited) throws IOException {
+        assertThat(Privacy.ofThisServer().limitsViewers()).as("without a file").isTrue();
+
+        Privacy privacy = rules(rule);
+
+        assertThat(privacy.problem()).isEmpty();
+        assertThat(privacy.limitsViewers()).isEqualTo(limited);
     }
 
     @Test

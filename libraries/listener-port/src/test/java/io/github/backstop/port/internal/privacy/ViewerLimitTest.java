@@ -1,9 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.github.backstop.console.privacy;
+package io.github.backstop.port.internal.privacy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.backstop.fleet.internal.text.ViewerLimit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -17,10 +16,25 @@ class ViewerLimitTest {
                         + "\n\tat a.D.<init>(D.java:2)\nCaused by: a.Last");
     }
 
+    @Test
+    void soDoesAReasonOfMq() {
+        assertThat(ViewerLimit.classesAndFrames("com.ibm.mq.MQException: MQRC_Q_FULL 2053: secret at a.B.c(B.java:1)"))
+                .isEqualTo("com.ibm.mq.MQException: (text hidden) MQRC_Q_FULL 2053 at a.B.c(B.java:1)");
+    }
+
+    /** A short cause is one link of a chain, and an exception's text can look like a chain. */
+    @Test
+    void whateverFollowsAClassIsHiddenEvenWithoutAColon() {
+        assertThat(ViewerLimit.classesAndFrames("shop.Order; for secret")).isEqualTo("shop.Order: (text hidden)");
+        assertThat(ViewerLimit.classesAndFrames("shop.Order at a.B.c(B.java:1)")).doesNotContain("hidden");
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"stopped; cause: NoStock: secret",
         "failed with shop.NoStock: secret; wrapped in a.B: secret",
         "cause: rejected by the bean: secret", "was rejected by its bean: secret", "ACME.Util.ParseException: secret",
+        "the bean asked for it, on message ID:a-1:1:1: secret", "the last cause was: NoStock: secret",
+        "shop.Größe: secret", "a.B: refused; caused by secret.name@example.com",
         "  MQRFH2.usr.backstop_message: secret\n  body: 0 bytes"})
     void aSentenceLosesTheExceptionsText(String text) {
         assertThat(ViewerLimit.sentence(text)).contains("(text hidden)").doesNotContain("secret");
