@@ -10,6 +10,7 @@ import io.github.backstop.console.failures.service.FailureServices;
 import io.github.backstop.fleet.internal.journal.Journal;
 import io.github.backstop.fleet.internal.queues.Action;
 import io.github.backstop.fleet.internal.queues.ListenerPortMXBean;
+import io.github.backstop.port.internal.scan.ScannedRow;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
@@ -136,8 +137,9 @@ class WrappedResendTest {
         }
 
         @Override
-        public List<Summary> browseMessages(String place, int most) {
-            return backedOut.stream().map(id -> new Summary(id, "", "text", "ORDERS")).toList();
+        public List<ScannedRow> scanMessages(String place, List<String> texts) {
+            return backedOut.stream().map(id -> new ScannedRow(id, "", "text", "ORDERS", Map.of(), true, List.of()))
+                    .toList();
         }
 
         @Override

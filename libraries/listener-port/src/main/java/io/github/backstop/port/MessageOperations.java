@@ -7,6 +7,7 @@ import io.github.backstop.port.event.PortHistory;
 import io.github.backstop.port.event.PortLog;
 import io.github.backstop.port.event.PortMessage;
 import io.github.backstop.port.internal.privacy.Privacy;
+import io.github.backstop.port.internal.scan.ScannedRow;
 import io.github.backstop.port.message.MessageContent;
 import io.github.backstop.port.message.MessagePlace;
 import io.github.backstop.port.message.MessageRefusedException;
@@ -68,11 +69,23 @@ public final class MessageOperations {
     /** @param longestBody in bytes, 0 to {@value #LONGEST_BODY}; what is beyond counts as the nearest */
     public Optional<MessageContent> read(MessagePlace place, String messageId, int longestBody) {
         int length = Math.max(0, Math.min(longestBody, LONGEST_BODY));
-        // Other ports may put their messages on the same backout or dead-letter queue.
-        Privacy privacy = place == MessagePlace.INPUT ? Privacy.ofThisServer().ofPort(port)
-                : Privacy.ofThisServer().ofAnyPort();
+        Privacy privacy = privacyOn(place);
         return !privacy.masksAnything() || length == 0 ? messages.read(place, messageId, length)
                 : messages.read(place, messageId, length + Privacy.LOOKAHEAD).map(read -> masked(read, length, privacy));
+    }
+
+    /** Searches only what {@link #read} would show, so that a match gives nothing away that is masked. */
+    public List<ScannedRow> scan(MessagePlace place, List<String> texts) {
+        int length = texts.isEmpty() ? 0 : LONGEST_BODY;
+        Privacy privacy = privacyOn(place);
+        boolean masks = privacy.masksAnything() && length > 0;
+        return messages.scan(place, MOST_MESSAGES, masks ? length + Privacy.LOOKAHEAD : length,
+                read -> ScannedRow.of(masks ? masked(read, length, privacy) : read, texts));
+    }
+
+    /** Other ports may put their messages on the same backout or dead-letter queue. */
+    private Privacy privacyOn(MessagePlace place) {
+        return place == MessagePlace.INPUT ? Privacy.ofThisServer().ofPort(port) : Privacy.ofThisServer().ofAnyPort();
     }
 
     private static MessageContent masked(MessageContent read, int length, Privacy privacy) {

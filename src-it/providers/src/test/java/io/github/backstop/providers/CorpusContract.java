@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.github.backstop.ejb.BackoutInterceptor;
 import io.github.backstop.ejb.BackoutPolicy;
 import io.github.backstop.ejb.MessageDisposition;
+import io.github.backstop.fleet.internal.jmx.PortRefusedException;
 import io.github.backstop.fleet.internal.queues.Action;
 import io.github.backstop.fleet.internal.queues.ContentFilter;
 import io.github.backstop.fleet.internal.queues.QueueSession;
@@ -20,12 +21,15 @@ import jakarta.jms.JMSException;
 import jakarta.jms.Message;
 import jakarta.jms.MessageConsumer;
 import jakarta.jms.Session;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InvalidObjectException;
 import java.io.ObjectInputStream;
 import java.io.Serializable;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
@@ -130,6 +134,48 @@ abstract class CorpusContract extends Site<Broker> {
                 assertThat(session.transfer(Transfer.of(action, BACKOUT, row.name(), ORDERS, false, "olga")))
                         .isEqualTo(new TransferResult(TransferResult.Status.DONE, ""));
             }
+        }
+    }
+
+    @Test
+    void theConsoleListsSearchesDownloadsAndDeletesThem() throws Exception {
+        List<Sample> samples = sendAll(ORDERS);
+        deploy(ORDERS, TestBean.forgetful(ORDERS, FAILS), spec -> spec.setFailureDetails("true"));
+        awaitDepth(BACKOUT, samples.size());
+        List<ScannedMessage> rows = scan(ORDERS, ContentFilter.NONE);
+
+        assertThat(rows).hasSameSizeAs(samples);
+        assertThat(List.of("never", "null", "stock", "queue", "[B@", "" + rows.get(0).time() / 100_000))
+                .allSatisfy(text -> assertThat(search(ORDERS, text)).as(text).isEmpty());
+        assertThat(List.of("about typed", "ANSWERS", "enquiry", "r-78", "ORD-1001:", rows.get(0).name(),
+                rows.get(0).messageId())).allSatisfy(text -> assertThat(search(ORDERS, text)).as(text).hasSize(1));
+        List<String> downloaded = new ArrayList<>();
+        for (Sample sample : samples) {
+            download(sample).ifPresent(body -> {
+                assertThat(Seen.digest(body)).as(sample.label())
+                        .isEqualTo(sample.body().equals(Seen.NULL) ? Seen.digest("") : sample.body());
+                downloaded.add(sample.label());
+            });
+        }
+        assertThat(downloaded).contains("typed", "empty-bytes", "stomp-bytes", "amqp-text");
+
+        actOnAll(Action.DELETE);
+        awaitDepth(BACKOUT, 0);
+        awaitDepth(ORDERS, 0);
+    }
+
+    /** Empty if it is refused. */
+    private static Optional<byte[]> download(Sample sample) throws IOException {
+        List<ScannedMessage> rows = scan(ORDERS, new ContentFilter(Sample.LABEL + "=" + sample.label(), "", "", false))
+                .stream().filter(ScannedMessage::matches).toList();
+        assertThat(rows).hasSize(1);
+        ByteArrayOutputStream body = new ByteArrayOutputStream();
+        try (QueueSession session = console(ORDERS)) {
+            assertThat(session.download(BACKOUT, rows.get(0).name(), body)).isTrue();
+            return Optional.of(body.toByteArray());
+        } catch (PortRefusedException refusal) {
+            assertThat(refusal).hasMessageStartingWith("Downloading");
+            return Optional.empty();
         }
     }
 

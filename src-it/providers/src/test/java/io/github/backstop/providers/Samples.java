@@ -84,8 +84,8 @@ final class Samples {
                 Sample.withoutId("first-twin"), Sample.withoutId("second-twin"),
                 Sample.bytes("empty-bytes", new byte[0]), Sample.bytes("huge-bytes", Sample.noise(2_000_000)),
                 Sample.jms("no-body", nothing, (session, producer) -> session.createMessage()),
-                Sample.jms("null-text", Seen.NULL, (session, producer) -> session.createTextMessage()),
-                Sample.jms("null-object", Seen.NULL, (session, producer) -> session.createObjectMessage()),
+                Sample.jms("missing-text", Seen.NULL, (session, producer) -> session.createTextMessage()),
+                Sample.jms("missing-object", Seen.NULL, (session, producer) -> session.createObjectMessage()),
                 Sample.jms("empty-stream", nothing, (session, producer) -> session.createStreamMessage()),
                 Sample.jms("photo-map", Seen.digest(Sample.utf8("{photo=01fe}")), (session, producer) -> {
                     MapMessage map = session.createMapMessage();

@@ -77,7 +77,10 @@ abstract class Site<B extends Broker> {
     }
 
     ListenerPortMXBean deployStopped(String port, TestBean.Handler handler) throws ResourceException {
-        return deploy(port, TestBean.forgetful(port, handler), spec -> spec.setInitialState("STOPPED"));
+        ListenerPortMXBean stopped = deploy(port, TestBean.forgetful(port, handler),
+                spec -> spec.setInitialState("STOPPED"));
+        await().until(stopped::getStoppedBy, "INITIAL_STATE"::equals);
+        return stopped;
     }
 
     void send(String queue, List<Sample> samples) throws Exception {

@@ -9,6 +9,7 @@ import io.github.backstop.port.PortSnapshot;
 import io.github.backstop.port.internal.check.PortValues;
 import io.github.backstop.port.internal.mode.PortMode;
 import io.github.backstop.port.internal.privacy.Privacy;
+import io.github.backstop.port.internal.scan.ScannedRow;
 import io.github.backstop.port.internal.status.Condition;
 import io.github.backstop.port.message.MessagePlace;
 import io.github.backstop.port.message.MessageVerb;
@@ -352,6 +353,11 @@ final class ManagedPort extends ManagedSettings {
     public List<OpenMessage> browseMessages(String place, int most) {
         return plainly(() -> port.messages().browse(MessagePlace.of(place), most).stream()
                 .map(OpenMessage::of).toList());
+    }
+
+    @Override
+    public List<ScannedRow> scanMessages(String place, List<String> texts) {
+        return plainly(() -> port.messages().scan(MessagePlace.of(place), texts));
     }
 
     @Override

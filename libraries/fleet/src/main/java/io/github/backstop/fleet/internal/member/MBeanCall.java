@@ -32,7 +32,7 @@ record MBeanCall(String method, ObjectName name, List<Object> arguments) {
             "stopWithFleet", "liftFleetStop");
     /** A subscriber can answer these only after it has subscribed. None belongs to a session. */
     private static final Set<String> NEED_QUEUE = Set.of("Subscription", "browseMessages", "readMessage",
-            "fingerprintOf", "handleMessage", "resendMessage");
+            "scanMessages", "fingerprintOf", "handleMessage", "resendMessage");
 
     /** Every release refuses a call that it does not know with these words. */
     static final String UNKNOWN = "this cannot be asked of another server";

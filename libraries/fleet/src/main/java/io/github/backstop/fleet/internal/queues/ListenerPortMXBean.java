@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.fleet.internal.queues;
 
+import io.github.backstop.port.internal.scan.ScannedRow;
 import java.util.List;
 import java.util.Map;
 
@@ -27,7 +28,7 @@ public interface ListenerPortMXBean {
 
     Map<String, String> getStatus();
 
-    List<Summary> browseMessages(String place, int most);
+    List<ScannedRow> scanMessages(String place, List<String> texts);
 
     /** Returns null if the message is not there. */
     Content readMessage(String place, String messageId, int longestBody);

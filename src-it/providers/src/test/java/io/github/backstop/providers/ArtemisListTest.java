@@ -1,0 +1,65 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.providers;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.github.backstop.fleet.internal.queues.ContentFilter;
+import io.github.backstop.fleet.internal.queues.ScannedMessage;
+import jakarta.jms.Connection;
+import jakarta.jms.JMSException;
+import jakarta.jms.Message;
+import jakarta.jms.MessageProducer;
+import jakarta.jms.Session;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** What a list or a search of the backout queue costs. */
+@Tag("providers")
+class ArtemisListTest extends ArtemisSite {
+    private void fill(int count, int size) throws JMSException {
+        try (Connection connection = broker.factory().createConnection()) {
+            Session session = connection.createSession(false, Session.AUTO_ACKNOWLEDGE);
+            MessageProducer producer = session.createProducer(session.createQueue(BACKOUT));
+            for (int i = 0; i < count; i++) {
+                producer.send(session.createTextMessage("order-" + i + ";" + "x".repeat(size)));
+            }
+        }
+    }
+
+    @Test
+    void moreMessagesThanFitIntoTheHeapAreListedAndSearched() throws Exception {
+        assertThat(Runtime.getRuntime().maxMemory()).isLessThanOrEqualTo(256L << 20);
+        fill(200, 1 << 20);
+
+        assertThat(deployStopped("ORDERS", FAILS).browseMessages("BACKOUT", 1000)).hasSize(200);
+        assertThat(search("ORDERS", "order-199;")).hasSize(1);
+    }
+
+    @Test
+    void aSearchIsOnePass() throws Exception {
+        fill(1000, 2000);
+        deployStopped("ORDERS", FAILS);
+
+        assertThat(search("ORDERS", "order-999;")).hasSize(1);
+        assertThat(broker.browsers).hasValue(1);
+    }
+
+    @Test
+    void anUnreadableMessageCostsOnlyItsOwnRow() throws Exception {
+        Sample damaged = Sample.jms("damaged", "", (session, producer) -> {
+            Message message = session.createMessage();
+            Artemis.core(message).setType(org.apache.activemq.artemis.api.core.Message.MAP_TYPE);
+            Artemis.core(message).writeBodyBufferBytes(new byte[] {1, 0, 0, 0, 9, 0, 0, 0, 2, 'a', 0, 99});
+            return message;
+        });
+        Sample foreign = Sample.text("foreign", message -> Artemis.core(message).setType((byte) 42));
+        send(BACKOUT, List.of(Sample.text("before"), damaged, foreign, Sample.text("after")));
+        deployStopped("ORDERS", FAILS);
+
+        List<ScannedMessage> rows = scan("ORDERS", new ContentFilter("", "", "about", true));
+        assertThat(rows).extracting(ScannedMessage::matches).containsExactly(true, false, false, true);
+        assertThat(rows).extracting(ScannedMessage::unsearched).containsExactly(false, true, true, false);
+        assertThat(rows).extracting(ScannedMessage::name).doesNotHaveDuplicates();
+    }
+}
