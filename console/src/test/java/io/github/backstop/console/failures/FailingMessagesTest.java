@@ -137,7 +137,7 @@ class FailingMessagesTest extends WatchedOrders {
 
     @Test
     void aRestartInAnOutageDoesNotEndItsAlert() throws Exception {
-        deploy(FLOW, "bad", "bad", "bad", "bad", "bad", "bad");
+        deploy(FLOW, "outage", "outage", "outage", "outage", "outage", "outage");
         passUntil(() -> !chat.events().isEmpty());
 
         undeploy();

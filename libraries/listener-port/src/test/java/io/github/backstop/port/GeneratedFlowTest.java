@@ -24,9 +24,12 @@ class GeneratedFlowTest {
         return LongStream.range(first, first + Long.getLong("flow.seeds", 200));
     }
 
-    /** Between them, these have priorities, selectors, shared ids, and outages of 30, 90 and 99 %. */
+    /**
+     * Between them, these have priorities, selectors, shared ids, and outages of 30, 90 and 99 %.
+     * In 347, one server takes every good message after an outage, and leaves the other two only poison.
+     */
     @ParameterizedTest
-    @ValueSource(longs = {47, 56, 64, 66, 99})
+    @ValueSource(longs = {47, 56, 64, 66, 99, 347})
     void everyMessageIsTriedInTimeListedAndMovedOnlyAsPromised(long seed) {
         GeneratedWorkload plain = GeneratedWorkload.withThreshold(seed);
         plain.play(plain.traffic::runFor);

@@ -401,7 +401,11 @@ final class Simulation {
     }
 
     private void check() {
-        pass(30, Integer.MAX_VALUE);
+        int before;
+        do { // while an ordered port waited at poison, hundreds of good messages may have come
+            before = processed.size();
+            pass(30, Integer.MAX_VALUE);
+        } while (processed.size() > before);
         Map<Boolean, List<String>> bad = sent.keySet().stream()
                 .collect(Collectors.partitioningBy(id -> sent.get(id).poison != null || sent.get(id).kills
                         || (sent.get(id).looksLikePoison && !processed.contains(id))));

@@ -11,6 +11,7 @@ import io.github.backstop.port.internal.poison.MarkedQueue.Removal;
 import io.github.backstop.port.internal.poison.MessageChooser;
 import io.github.backstop.port.internal.poison.MessageKey;
 import io.github.backstop.port.internal.poison.PoisonPolicy;
+import io.github.backstop.port.internal.poison.PresenceCheck;
 import io.github.backstop.port.internal.poison.PutBackWorker;
 import io.github.backstop.port.internal.poison.RedeliveryTimes.Found;
 import io.github.backstop.port.internal.poison.Trial;
@@ -186,6 +187,9 @@ public final class ModelConsumer implements Delegate {
         browsingUntil = clock.instant();
         clock.shift(Duration.between(browsingUntil, began));
         if (choices.isEmpty()) {
+            if (trial.result() == Trial.Result.STILL_FAILING) {
+                lookForDeparted();
+            }
             trial = null;
             life.trialEnded();
         } else {
@@ -193,6 +197,15 @@ public final class ModelConsumer implements Delegate {
                     .ifPresentOrElse(this::deliver, trial::noMessage);
         }
         return true;
+    }
+
+    private void lookForDeparted() {
+        PresenceCheck presence = new PresenceCheck(life.failures(), String.valueOf(queue.hashCode()), clock::millis);
+        presence.run(id -> false, id -> {
+            Optional<Queued> found = queue.withId(id);
+            found.ifPresent(message -> presence.seen(message.key(), message.backoutCount));
+            return found.isPresent();
+        });
     }
 
     /** The adapter parks a step that the gate refuses, and does not ask the trial again. */

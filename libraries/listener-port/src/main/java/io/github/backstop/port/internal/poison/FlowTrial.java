@@ -28,6 +28,8 @@ public final class FlowTrial extends Trial {
     // guarded by this
     private Instant sweepEnds; // null until another message has failed
     private int swept;
+    private boolean hasFailed;
+    private boolean showsOutage;
 
     public FlowTrial(Plan plan, FailureRecord record, Supplier<Object> entered) {
         super(plan, record, entered);
@@ -70,6 +72,31 @@ public final class FlowTrial extends Trial {
 
     private boolean hasFailed(Found message) {
         return message.backoutCount() > 0 || record.states().hasId(message.id());
+    }
+
+    @Override
+    public synchronized void failed(Suspect failed) {
+        boolean isNew = failed.providerCount() <= 1 && record.states().tries(failed.message().id()) <= 1;
+        hasFailed = true;
+        showsOutage |= isNew || failed.known();
+        super.failed(failed);
+    }
+
+    /**
+     * After an outage, another server may take every good message. The attempts here then find only old poison and
+     * never succeed, but the messages that failed here leave the queue.
+     */
+    @Override
+    public synchronized Result result() {
+        Result result = super.result();
+        boolean onlyOldOnes = result == Result.STILL_FAILING && plan.attempt() > 0 && hasFailed && !showsOutage;
+        return onlyOldOnes && haveSeveralLeft() ? Result.NO_EVIDENCE : result;
+    }
+
+    /** Five, or at least half. One alone may be in another server's attempt. */
+    private boolean haveSeveralLeft() {
+        int waiting = Math.max(1, record.states().waiting().size());
+        return record.states().countMissingAfterFailure() >= Math.min(PoisonPolicy.SEVERAL, waiting);
     }
 
     @Override

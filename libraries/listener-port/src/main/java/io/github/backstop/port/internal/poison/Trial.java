@@ -33,7 +33,10 @@ public abstract sealed class Trial permits CountingTrial, FlowTrial, OrderedTria
         STILL_FAILING,
         /** Nothing but the suspect has failed, and this queue has no other message. */
         ALONE,
-        /** There is no sign of an outage: the queue is empty, or its first message is moved for its own fault. */
+        /**
+         * There is no sign of an outage: the queue is empty, its first message is moved for its own fault, or another
+         * server processes the messages.
+         */
         NO_EVIDENCE
     }
 
