@@ -71,8 +71,12 @@ interface PoolRules {
     /** Prepares a session's new lease. It may return the handle at once, or close the lease and throw. */
     default void adopt(Lease lease, Purpose purpose) throws JMSException { }
 
-    /** Prepares a lease that replaces one which the pool took back as soon as {@link #adopt} returned its handle. */
-    default void adoptUnreserved(Lease lease, ThreadTransaction transaction) throws JMSException {
+    /**
+     * Prepares a lease that replaces one which {@link #adopt} has left with neither a handle nor a transaction.
+     *
+     * @param reserved whether the pool has nevertheless left that one its connection
+     */
+    default void adoptSecond(Lease lease, ThreadTransaction transaction, boolean reserved) throws JMSException {
         adopt(lease, new Purpose(transaction, true, true));
     }
 
