@@ -12,13 +12,14 @@ const ORDER_EFFECT = "This changes the order: later messages are processed first
 const pathOf = (button) => `ports/${button.port.split("/").map(encodeURIComponent).join("/")}`;
 // GlassFish refuses a path that has a colon.
 const segmentOf = (id) => encodeURIComponent(id.replace(/^ID:(?=[0-9a-f]{48}(-[0-9a-f]{12})?$)/, ""));
-const onPort = (button) => post(`${pathOf(button)}/${button.action}`
-  + (button.server ? `?${new URLSearchParams({ server: button.server })}` : ""));
+const onPort = (button) => post(`${pathOf(button)}/${button.action}`);
+const onServer = ({ server, ...button }) =>
+  post(`${pathOf(button)}/${button.action}?${new URLSearchParams(server ? { server } : { scope: "server" })}`);
 const confirmStop = (what) => confirmed({ title: `Stop ${what}?`, text: STOP_EFFECT, yes: "Stop" });
 
 async function onPorts(verb, { everywhere }) {
   const parameters = new URLSearchParams(selected().map((port) => ["port", port]));
-  if (everywhere) parameters.set("everywhere", everywhere);
+  parameters.set(...everywhere ? ["everywhere", everywhere] : ["scope", "server"]);
   const answer = await post(`${verb}-ports`, parameters);
   if (answer.ok) selectAll(false);
   return answer;
@@ -103,9 +104,9 @@ async function redrive(button, dryRun) {
 }
 
 export const portActions = {
-  start: onPort,
+  start: onServer,
   stop: async (button) => await confirmStop(button.port + (button.server ? ` on ${button.serverName}` : ""))
-    && onPort(button),
+    && onServer(button),
   "start-everywhere": onPort,
   "stop-everywhere": async (button) => await confirmStop(`${button.port} on all servers`) && onPort(button),
   retire: async (button) => await confirmed({

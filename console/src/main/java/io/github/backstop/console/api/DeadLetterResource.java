@@ -61,7 +61,7 @@ public class DeadLetterResource {
     @Operation(summary = "List the first dead letters of the port's queue manager, not only the port's own.")
     @APIResponseSchema(value = DeadLetterList.class, responseCode = "200", responseDescription = "OK")
     public Response listDeadLetters(@PathParam("port") String port,
-            @QueryParam("filter") @Accepts(ValueRule.ANY) @DefaultValue("") String filter,
+            @QueryParam("filter") @DefaultValue("") String filter,
             @QueryParam("most") @Accepts(ValueRule.PAGE_SIZE) @DefaultValue("50") Integer most) {
         List<DeadLetter> found = OpenRecords.list(DeadLetter.class, letters.list(port, filter.strip(), most));
         return Response.ok(new DeadLetterList(found))

@@ -18,6 +18,7 @@ import io.github.backstop.console.failures.Requester;
 import io.github.backstop.console.failures.Selection;
 import io.github.backstop.console.privacy.Originals;
 import io.github.backstop.console.security.Caller;
+import io.github.backstop.fleet.internal.member.Fleet;
 import io.github.backstop.fleet.internal.queues.MessageContent;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -61,6 +62,8 @@ public class FailedMessageResource {
     private MessageContents contents;
     @Inject
     private BulkJobs jobs;
+    @Inject
+    private Fleet fleet;
     @Inject
     private HttpServletRequest request;
 
@@ -166,7 +169,7 @@ public class FailedMessageResource {
         Requester requester = ConsoleApi.requester(request);
         requester.requireOperator("export messages");
         Originals.require("export messages");
-        Selection selection = parameters.selection();
+        Selection selection = parameters.selection(fleet);
         return attachment(new MarkedStream(out -> contents.export(selection, format.strip(), out, requester)),
                 "failed-messages." + format.strip() + ".txt").build();
     }

@@ -36,8 +36,8 @@ public class OpenApiConventions implements OASFilter {
             "id", "As a list gave it.",
             "place", "INPUT (the default), BACKOUT or DEAD_LETTER.",
             "filter", "Patterns of a rules table, such as DESTQ(ORDERS) REASON(MQRC_Q_FULL).",
-            "most", "The most to list or act on. For an action, 0 means all.",
-            "perSecond", "Messages per second; 0 means no limit.",
+            "most", "The most to list or act on. Without it, an action takes all.",
+            "perSecond", "Messages per second. Default: no limit.",
             "dryRun", "Count the messages and change nothing.",
             "body", "Bytes of the body to show.",
             "target", "The queue to put messages on. A resend uses it only if their origin is unknown.");

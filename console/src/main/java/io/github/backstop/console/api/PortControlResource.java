@@ -50,7 +50,8 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 @Tag(name = "Ports")
 public class PortControlResource {
 
-    private static final String SERVER = "A name or id from fleet/servers. Default: the server that answers.";
+    private static final String SERVER = "A name or id from fleet/servers. In a fleet, give this or scope.";
+    private static final String SCOPE = "server: on the server that answers. It is the default outside a fleet.";
     private static final String EVERYWHERE = "On all servers, and not only on the one that answers.";
 
     @Inject
@@ -73,8 +74,9 @@ public class PortControlResource {
     @Operation(summary = "Start a port on one server, and wait until it has started or failed.")
     @APIResponseSchema(value = Message.class, responseCode = "200", responseDescription = "OK")
     public Response startPort(@PathParam("port") String port,
-            @Parameter(description = SERVER) @QueryParam("server") @Accepts(ValueRule.TEXT) String server) {
-        return changeOne(PortCommand.START, port, server);
+            @Parameter(description = SERVER) @QueryParam("server") @Accepts(ValueRule.TEXT) String server,
+            @Parameter(description = SCOPE) @QueryParam("scope") @Accepts(ValueRule.THIS_SERVER) String scope) {
+        return changeOne(PortCommand.START, port, server, scope);
     }
 
     @POST
@@ -82,8 +84,9 @@ public class PortControlResource {
     @Operation(summary = "Stop a port on one server, and wait for its deliveries in flight.")
     @APIResponseSchema(value = Message.class, responseCode = "200", responseDescription = "OK")
     public Response stopPort(@PathParam("port") String port,
-            @Parameter(description = SERVER) @QueryParam("server") @Accepts(ValueRule.TEXT) String server) {
-        return changeOne(PortCommand.STOP, port, server);
+            @Parameter(description = SERVER) @QueryParam("server") @Accepts(ValueRule.TEXT) String server,
+            @Parameter(description = SCOPE) @QueryParam("scope") @Accepts(ValueRule.THIS_SERVER) String scope) {
+        return changeOne(PortCommand.STOP, port, server, scope);
     }
 
     @POST
@@ -107,8 +110,9 @@ public class PortControlResource {
     @APIResponseSchema(value = PortResults.class, responseCode = "200", responseDescription = "OK")
     public Response startPorts(@Parameter(required = true) @QueryParam("port") List<String> names,
             @Parameter(description = EVERYWHERE) @QueryParam("everywhere") @Accepts(ValueRule.FLAG)
-            @DefaultValue("false") Boolean everywhere) {
-        return changeEach(PortCommand.START, names, everywhere);
+            @DefaultValue("false") Boolean everywhere,
+            @Parameter(description = SCOPE) @QueryParam("scope") @Accepts(ValueRule.THIS_SERVER) String scope) {
+        return changeEach(PortCommand.START, names, everywhere, scope);
     }
 
     @POST
@@ -117,8 +121,9 @@ public class PortControlResource {
     @APIResponseSchema(value = PortResults.class, responseCode = "200", responseDescription = "OK")
     public Response stopPorts(@Parameter(required = true) @QueryParam("port") List<String> names,
             @Parameter(description = EVERYWHERE) @QueryParam("everywhere") @Accepts(ValueRule.FLAG)
-            @DefaultValue("false") Boolean everywhere) {
-        return changeEach(PortCommand.STOP, names, everywhere);
+            @DefaultValue("false") Boolean everywhere,
+            @Parameter(description = SCOPE) @QueryParam("scope") @Accepts(ValueRule.THIS_SERVER) String scope) {
+        return changeEach(PortCommand.STOP, names, everywhere, scope);
     }
 
     /** The port is a parameter, because a new word behind its name would hide a port whose name ends in it. */
@@ -138,9 +143,18 @@ public class PortControlResource {
         });
     }
 
-    private Response changeOne(PortCommand verb, String port, String server) {
+    private Response changeOne(PortCommand verb, String port, String server, String scope) {
+        requireOneScope(verb, server != null, scope);
         return Response.ok(onServer(verb, port, server))
                 .header(ProgressHeaders.NOTICE, server == null ? onlyHere(verb) : null).build();
+    }
+
+    private void requireOneScope(PortCommand verb, boolean otherwiseGiven, String scope) {
+        if (otherwiseGiven && scope != null) {
+            throw new IllegalArgumentException("scope has no effect beside server or everywhere");
+        } else if (!otherwiseGiven && scope == null) {
+            FleetScope.requireForPort(fleet, verb);
+        }
     }
 
     private Message changeEverywhere(PortCommand verb, String port) {
@@ -148,13 +162,14 @@ public class PortControlResource {
     }
 
     private String onlyHere(PortCommand verb) {
-        return ScopeNotice.of(fleet, word(verb) + "-everywhere");
+        return FleetScope.notice(fleet, word(verb) + "-everywhere");
     }
 
-    private Response changeEach(PortCommand verb, List<String> names, boolean everywhere) {
+    private Response changeEach(PortCommand verb, List<String> names, boolean everywhere, String scope) {
         if (names.isEmpty()) {
             throw new IllegalArgumentException("parameter 'port' is required");
         }
+        requireOneScope(verb, everywhere, scope);
         Set<String> known = new HashSet<>(ports.names());
         if (everywhere) {
             known.addAll(fleet.portsElsewhere());

@@ -97,7 +97,7 @@ public class PortResource {
         JsonObject list = RecordJson.object(Map.of("ports",
                 own.stream().map(port -> only(fields, RecordJson.object(port))).toList()));
         Response.ResponseBuilder answer = Response.ok(list);
-        Stream.of(ScopeNotice.of(fleet, "fleet"), MissingPorts.notice(view, caller)).filter(Objects::nonNull)
+        Stream.of(FleetScope.notice(fleet, "fleet"), MissingPorts.notice(view, caller)).filter(Objects::nonNull)
                 .forEach(notice -> answer.header(ProgressHeaders.NOTICE, notice));
         return answer.build();
     }

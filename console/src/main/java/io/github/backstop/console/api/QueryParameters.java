@@ -54,6 +54,10 @@ public class QueryParameters {
                 Optional.ofNullable(to), property, body, text).inFleet(isFleet(scope));
     }
 
+    boolean hasScope() {
+        return scope != null;
+    }
+
     static boolean isFleet(String scope) {
         return scope != null && scope.strip().equals("fleet");
     }

@@ -5,6 +5,7 @@ import io.github.backstop.console.api.http.Accepts;
 import io.github.backstop.console.api.http.ValueRule;
 import io.github.backstop.console.failures.MessageQuery;
 import io.github.backstop.console.failures.Selection;
+import io.github.backstop.fleet.internal.member.Fleet;
 import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.QueryParam;
 import java.time.Instant;
@@ -30,7 +31,7 @@ public class SelectionParameters extends QueryParameters {
     @QueryParam("confirm") @DefaultValue("")
     private String confirm;
 
-    Selection selection() {
+    Selection selection(Fleet fleet) {
         boolean conditions = !query().inFleet(false).equals(MessageQuery.ALL);
         if (Stream.of(!ids.isEmpty(), conditions, all).filter(given -> given).count() != 1) {
             throw new IllegalArgumentException("select messages in exactly one way: by id, by conditions such as "
@@ -38,6 +39,9 @@ public class SelectionParameters extends QueryParameters {
         }
         if (!ids.isEmpty() && asOf != null) {
             throw new IllegalArgumentException("asOf has no effect on a selection by id");
+        }
+        if (ids.isEmpty() && !hasScope() && query().port().isEmpty() && query().queue().isEmpty()) {
+            FleetScope.requireForSelection(fleet, all);
         }
         return ids.isEmpty() ? new Selection.Matching(query(), Optional.ofNullable(asOf), confirm.strip())
                 : new Selection.Ids(ids, confirm.strip());

@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.backstop.console.api.http.ProgressHeaders;
 import io.github.backstop.console.failures.JobState;
+import io.github.backstop.console.testing.FakeDeadLetters;
 import io.github.backstop.console.testing.Http;
 import io.github.backstop.fleet.internal.journal.OperatorAction;
 import java.util.List;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -70,6 +70,21 @@ class FailedMessageApiTest {
     void anUnclearJobIsRefused(String job) {
         assertThat(API.send("POST /jobs/" + job).status).isEqualTo(400);
         assertThat(API.failures.asked).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"POST /jobs/resend?all=true&most=, 0, 1", "POST /jobs/delete?id=m1&dryRun=true&most=, 00, 01",
+        "POST /jobs/move?all=true&target=Q&perSecond=, 0.0, 0.1", "POST /ports/orders/redrive?most=, 0, 1",
+        "POST /ports/orders/redrive?most=, 0.0, 10", "POST /ports/orders/redrive?perSecond=, 0, 0.5",
+        "POST /ports/orders/redrive?filter=, '', REASON(2053)", "GET /ports/orders/dead-letters?filter=, '', DESTQ(A)",
+        "POST /ports/orders/queue-work?verb=copy&queue=A&target=B&most=, 0, 1",
+        "POST /ports/orders/queue-work?verb=browse&queue=A&body=, '', 0"})
+    void aLimitOfZeroOrAnEmptyFilterDoesNotMeanAll(String request, String refused, String accepted) throws Exception {
+        new FakeDeadLetters().in(API.server, "orders");
+
+        assertThat(API.send(request + refused).status).isEqualTo(400);
+        assertThat(API.failures.asked).isEmpty();
+        assertThat(API.send(request + accepted).status).isEqualTo(200);
     }
 
     @Test

@@ -95,8 +95,9 @@ class OpenApiTest {
 
     @Test
     void defaultsHaveTheTypeOfTheirParameter() {
-        assertThat(operation(Route.named("startResend")).toString()).contains("\"default\":false", "\"default\":0")
-                .doesNotContain("\"default\":\"");
+        assertThat(operation(Route.named("listFailedMessages")).toString()).contains("\"default\":50");
+        assertThat(operation(Route.named("startResend")).toString()).contains("\"default\":false")
+                .doesNotContain("\"default\":\"", "\"default\":0");
     }
 
     private void check(String where, JsonObject given, JsonValue value) {

@@ -279,12 +279,8 @@ class OriginHistoriesTest extends Incident {
         boolean failedThere = route != Route.JMX && entries.stream().anyMatch(entry ->
                 entry.journal().equals(journalName) && entry.failure().equals(new Failed(number, reached)));
         boolean toSubscriber = subscriptions.containsValue(reached);
-        boolean onlyKnownQueue = !toSubscriber && PORTS.stream()
-                .filter(port -> backoutQueues.get(queueOf(port)).equals(backoutQueues.get(reached))).count() == 1;
         return (movedOrCopied.contains(number) && (failedThere || message.destination().equals(reached)))
-                || (message.destination().isEmpty() && onlyKnownQueue)
-                || (toSubscriber && message.ownCorrelationId() && failedThere)
-                || (toSubscriber && route != Route.JOB);
+                || (toSubscriber && message.ownCorrelationId() && failedThere);
     }
 
     private String any(List<String> choices) {

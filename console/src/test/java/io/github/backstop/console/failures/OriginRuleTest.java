@@ -87,7 +87,7 @@ class OriginRuleTest extends Incident {
 
     @ParameterizedTest
     @ValueSource(strings = {"NEWS/#", "topic://NEWS/#"})
-    void aSubscriptionIsNotAssumedUnlessTheOperatorNamesItsPort(String topic) throws Exception {
+    void aSubscriptionIsNotAssumedUnlessTheOperatorNamesItAsTheOrigin(String topic) throws Exception {
         fixed = true;
         subscriber("NEWS", topic);
         sender.put("BOQ", publication("MQSTR", 1));
@@ -96,7 +96,8 @@ class OriginRuleTest extends Incident {
         assertThat(row.port()).isEmpty();
         assertThatThrownBy(() -> run(RESEND_ALL))
                 .hasMessageEndingWith("Possible origins: LP.NEWS (topic NEWS/#), or another subscriber.");
-        resendThrough("LP.NEWS", row);
+        assertThatThrownBy(() -> resendThrough("LP.NEWS", row)).hasMessageContaining("its origin is unknown");
+        run(resendTo("LP.NEWS", EVERYTHING));
         await().until(() -> processed.equals(List.of("n")));
     }
 

@@ -12,8 +12,10 @@ import io.github.backstop.console.pages.failure.TargetNames;
 import io.github.backstop.console.pages.port.PortRow;
 import io.github.backstop.console.retrying.ContentSearches;
 import io.github.backstop.console.testing.Http;
+import io.github.backstop.fleet.internal.queues.PortDirectory;
 import io.github.backstop.port.internal.status.Condition;
 import io.github.backstop.qmgr.record.Verb;
+import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -75,6 +77,12 @@ class SubscriberTest extends WatchedOrders {
         return port.getWatchedQueues().get(0).getQueue();
     }
 
+    /** A publication does not name its subscription, so the operator does. */
+    private void resend(String id) {
+        String queue = new PortDirectory(ManagementFactory.getPlatformMBeanServer()).route(PORT).input();
+        port.resendMessage("BACKOUT", id, queue, "olga");
+    }
+
     private String first(String place) {
         return port.browseMessages(place, 1).get(0).getMessageId();
     }
@@ -92,7 +100,7 @@ class SubscriberTest extends WatchedOrders {
         await().untilAsserted(() -> assertThat(figures()).containsExactly(0L, 1L));
         assertThat(console.page(PORT)).contains("moved to BOQ after 2 deliveries (BOTHRESH); the port goes on.");
         passUntil(() -> chat.events().contains("backed_out firing BOQ on QM1"));
-        port.handleMessage("resend", "BACKOUT", first("BACKOUT"), "olga");
+        resend(first("BACKOUT"));
 
         await().untilAsserted(() -> assertThat(figures()).containsExactly(1L, 0L));
         assertThat(queueManager.queue("ORDERS").depth()).as("another subscriber's").isZero();
@@ -160,12 +168,12 @@ class SubscriberTest extends WatchedOrders {
 
         assertThat(figures().get(0)).isEqualTo(-1);
         assertThat(console.page(PORT)).contains("no longer exists");
-        assertThatThrownBy(() -> port.handleMessage("resend", "BACKOUT", id, "olga")).hasMessageContaining("2085");
+        assertThatThrownBy(() -> resend(id)).hasMessageContaining("2085");
 
         fixed = true;
         port.start();
         awaitCondition(Condition.STARTED);
-        port.handleMessage("resend", "BACKOUT", id, "olga");
+        resend(id);
         await().until(() -> port.getCommitted() == 1);
     }
 
@@ -199,7 +207,7 @@ class SubscriberTest extends WatchedOrders {
         queueManager.mqsc("DELETE SUB(NEWS.SHOP)\nDEFINE SUB(NEWS.SHOP) TOPICSTR('news/sport') DEST(NEWS.SHOP)");
         passUntil(() -> port.getMoved() == 1);
         fixed = true;
-        port.handleMessage("resend", "BACKOUT", first("BACKOUT"), "olga");
+        resend(first("BACKOUT"));
 
         passUntil(() -> port.getCommitted() == 2);
     }

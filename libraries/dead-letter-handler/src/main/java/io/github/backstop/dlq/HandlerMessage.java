@@ -18,7 +18,7 @@ public enum HandlerMessage {
     RULES_REFUSED("BSTP0611E", "rules: %s"),
     NO_DEAD_LETTER_QUEUE("BSTP0613E", "queue manager %s: it has no dead-letter queue (DEADQ); name a queue"),
     QUEUE_COMMAND_DONE("BSTP0607I", "queue %s: %s: %s messages"),
-    MESSAGE_REFUSED("BSTP0615E", "%s; it was not moved"),
+    MESSAGE_REFUSED("BSTP0615E", "%s; the command ends here"),
     FAILED("BSTP0614E", "queue manager %s: completion code %s, %s; uncommitted work was rolled back"),
     DELETED("BSTP0410I", "queue %s: message %s was deleted");
 

@@ -94,7 +94,7 @@ class DlqCommandTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             --id=                             | 2 | --id must not be empty
-            --most -1                         | 2 | --most must be 0 or more
+            --most -1                         | 2 | --most must be 1 or more
             --most 1 --most 2                 | 2 | only once
             --dry-run                         | 2 | --dry-run
             --body 5                          | 2 | --body

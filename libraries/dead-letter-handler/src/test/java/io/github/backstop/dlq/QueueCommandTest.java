@@ -128,6 +128,20 @@ class QueueCommandTest {
     }
 
     @Test
+    void anUnknownIdOrALimitOfZeroIsNoSuccess() throws MQException {
+        site.dead(Dead.to("A"));
+        String unknown = " --id ID:" + "33".repeat(24);
+        for (String command : List.of("browse DLQ", "export DLQ", "copy DLQ OTHER", "move DLQ OTHER", "delete DLQ")) {
+            assertThat(run((command + unknown).split(" "))).as(command).isEqualTo(QueueCommand.REFUSED);
+            assertThat(err.toString()).contains("is not on queue DLQ").doesNotContain("not moved");
+            assertThat(run((command + " --most 0").split(" "))).as(command).isNotEqualTo(QueueCommand.DONE);
+        }
+        assertThat(site.depth("DLQ")).isOne();
+        assertThat(run("move", "DLQ", "OTHER", "--most", "1")).isEqualTo(QueueCommand.DONE);
+        assertThat(run("move", "DLQ", "OTHER")).as("an empty queue").isEqualTo(QueueCommand.DONE);
+    }
+
+    @Test
     void aRefusedMessageStaysAndEndsTheCommand() throws MQException {
         site.mqsc("ALTER QLOCAL(OTHER) MAXDEPTH(1)");
         site.dead(Dead.to("A")).dead(Dead.to("B"));

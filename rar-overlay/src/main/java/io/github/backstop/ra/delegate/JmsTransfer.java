@@ -17,6 +17,7 @@ import jakarta.jms.Message;
 import jakarta.jms.MessageConsumer;
 import jakarta.jms.Session;
 import java.util.Map;
+import java.util.Objects;
 
 /**
  * Takes one message from a queue, and sends a copy to another or lets it go, in one transaction of its own.
@@ -71,12 +72,20 @@ final class JmsTransfer {
         return "was put to the end of queue " + order.from.queue() + ", its count begins again" + COPY;
     }
 
-    /** @param configured the input queue as the port names it, which may be a JNDI name */
-    String resend(LimitedFactory factory, Order order, String input, String configured) throws JMSException {
+    /**
+     * @param configured the input queue as the port names it, which may be a JNDI name
+     * @param failedOn   the origin of a message that does not name one; empty if it is unknown
+     */
+    String resend(LimitedFactory factory, Order order, String input, String configured, String failedOn)
+            throws JMSException {
         try (Opened opened = factory.open()) {
-            String origin = order.from.only(opened.started(), order.messageId)
-                    .orElseThrow(order::notThere).getStringProperty(Origin.QUEUE);
-            if (origin != null && !origin.equals(input) && !origin.equals(configured)) {
+            String origin = Objects.requireNonNullElse(order.from.only(opened.started(), order.messageId)
+                    .orElseThrow(order::notThere).getStringProperty(Origin.QUEUE), failedOn);
+            if (origin.isEmpty()) {
+                throw new MessageRefusedException("its origin is unknown, and another application may use "
+                        + order.from.queue() + " too (resend-failed ID --origin PORT chooses one)");
+            }
+            if (!origin.equals(input) && !origin.equals(configured)) {
                 throw new MessageRefusedException("it came from queue " + origin + ", not from " + input
                         + "; resend it from that queue's port");
             }

@@ -62,6 +62,24 @@ class ReleasedCopyTest extends ActiveMqFixture {
     }
 
     @Test
+    void aMessageThatNamesNoQueueIsResentOnlyIfTheOperatorNamesOne() throws Exception {
+        try (TestNaming naming = TestNaming.open();
+                Connection connection = new ActiveMQConnectionFactory(url).createConnection()) {
+            Session session = connection.createSession(false, Session.AUTO_ACKNOWLEDGE);
+            session.createProducer(session.createQueue("BOQ")).send(session.createTextMessage("a refund"));
+            naming.bind("jms/requeue", new ActiveMQConnectionFactory(url));
+            ListenerPortMXBean orders = port("ORDERS");
+            String id = orders.browseMessages("BACKOUT", 1).get(0).getMessageId();
+
+            assertThatThrownBy(() -> orders.handleMessage("resend", "BACKOUT", id, "olga"))
+                    .hasMessageContaining("its origin is unknown");
+            assertThatThrownBy(() -> orders.resendMessage("BACKOUT", id, "REFUNDS", "olga"))
+                    .hasMessageContaining("it came from queue REFUNDS");
+            assertThat(orders.resendMessage("BACKOUT", id, "ORDERS", "olga")).contains("to queue ORDERS");
+        }
+    }
+
+    @Test
     void aMoveThatTheUpgradeInterruptedMakesNoSecondCopy() throws Exception {
         putCopyOn("BOQ");
 

@@ -231,8 +231,8 @@ class OperatorsMessagesTest {
         handle("move", "");
         site.queueManager().faults().fail(Verb.MQPUT, "Q1", 2053);
 
-        assertThatThrownBy(() -> handle("resend", "BACKOUT")).hasMessageContaining("completion code 2")
-                .hasMessageContaining("MQRC_Q_FULL 2053");
+        assertThatThrownBy(() -> port.resendMessage("BACKOUT", POISON_ID, "Q1", "alice"))
+                .hasMessageContaining("completion code 2").hasMessageContaining("MQRC_Q_FULL 2053");
 
         assertThat(site.depth("BOQ")).isEqualTo(1);
         assertThat(site.depth("Q1")).isEqualTo(1);

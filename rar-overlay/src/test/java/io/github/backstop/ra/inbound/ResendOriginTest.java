@@ -55,7 +55,7 @@ class ResendOriginTest extends MoverFixture {
 
     @ParameterizedTest
     @MethodSource("unknownOrigins")
-    void anUnknownOriginIsRefusedWhilePortsShareTheQueue(String place, Original message) throws Exception {
+    void anUnknownOriginIsRefusedUntilTheOperatorNamesIt(String place, Original message) throws Exception {
         site.queueManager().mqsc("DEFINE QLOCAL(REFUNDS) BOQNAME(BOQ)");
         put(place.equals("BACKOUT") ? "BOQ" : "DLQ", message);
         ListenerPortMXBean port = stoppedPort("Q1");
@@ -65,7 +65,11 @@ class ResendOriginTest extends MoverFixture {
                 .hasMessageContainingAll("Q1 shares BOQ with REFUNDS", "move BOQ TARGET");
 
         site.queueManager().mqsc("ALTER QLOCAL(REFUNDS) BOQNAME(OTHER)");
-        port.handleMessage("resend", place, ID, "alice");
+        assertThatThrownBy(() -> port.handleMessage("resend", place, ID, "alice"))
+                .hasMessageContainingAll("its origin is unknown", "an application without a port");
+        assertThat(site.depth("Q1")).isZero();
+
+        port.resendMessage(place, ID, "Q1", "alice");
         assertThat(site.depth("Q1")).isOne();
     }
 

@@ -54,7 +54,7 @@ class ResentMessageTest extends MoverFixture {
     @Test
     void aCountThatHasFallenStartsTheClockAgain() throws Exception {
         ListenerPortMXBean first = start("first", 2, 20);
-        failAndMoveElsewhere(first).handleMessage("resend", "BACKOUT", ID, "test");
+        failAndMoveElsewhere(first).resendMessage("BACKOUT", ID, "Q1", "test");
         ListenerPortMXBean second = start("second", 2, AN_HOUR);
         await().until(() -> second.getRolledBack() == 1);
         second.stop();
@@ -76,7 +76,7 @@ class ResentMessageTest extends MoverFixture {
             site.time().skip(Duration.ofHours(1));
         }
 
-        other.handleMessage("resend", "BACKOUT", ID, "test");
+        other.resendMessage("BACKOUT", ID, "Q1", "test");
 
         failFor(first, 500);
     }

@@ -129,8 +129,8 @@ class SenderHeadersTest extends MoverFixture {
         port.stop();
         Ports.awaitState("port", "STOPPED");
         for (QueuedMessage moved : on(queue)) {
-            port.handleMessage("resend", dead ? "DEAD_LETTER" : "BACKOUT",
-                    "ID:" + HEX.formatHex(moved.descriptor().messageId()), "olga");
+            port.resendMessage(dead ? "DEAD_LETTER" : "BACKOUT",
+                    "ID:" + HEX.formatHex(moved.descriptor().messageId()), "Q1", "olga");
         }
         assertThat(changed(sent, "Q1")).as("changed by the resend").isEmpty();
 

@@ -8,6 +8,7 @@ import static org.awaitility.Awaitility.await;
 import io.github.backstop.port.internal.check.Finding;
 import io.github.backstop.port.management.ListenerPortMXBean;
 import io.github.backstop.ra.BackstopActivationSpec;
+import io.github.backstop.ra.access.QueueAccessMXBean;
 import io.github.backstop.ra.config.ConnectionSettings;
 import io.github.backstop.ra.internal.check.CheckMXBean;
 import io.github.backstop.ra.mq.MqConnections;
@@ -128,7 +129,10 @@ class TopicAuthorityTest {
         }));
         publish("poison");
         await().until(() -> site.queue("BOQ").isSettledAt(1));
-        Runnable resend = () -> port.handleMessage("resend", "BACKOUT", port.getLastFailedMessageId(), "olga");
+        String queue = JMX.newMXBeanProxy(ManagementFactory.getPlatformMBeanServer(),
+                new ObjectName("io.github.backstop:type=QueueAccess,name=\"topic\""), QueueAccessMXBean.class)
+                .getSubscription().queue();
+        Runnable resend = () -> port.resendMessage("BACKOUT", port.getLastFailedMessageId(), queue, "olga");
         assertThat(accessFindings()).singleElement().asString().contains("NOTE", "see its depths");
         assertThatThrownBy(resend::run).hasMessageContaining("2035");
 

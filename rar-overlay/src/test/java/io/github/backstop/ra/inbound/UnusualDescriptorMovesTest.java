@@ -53,7 +53,7 @@ class UnusualDescriptorMovesTest extends MoverFixture {
         port.stop();
         Ports.awaitState("odd", "STOPPED");
         String place = queue.equals("DLQ") ? "DEAD_LETTER" : "BACKOUT";
-        port.browseMessages(place, 10).forEach(moved -> port.handleMessage("resend", place, moved.getMessageId(), ""));
+        port.browseMessages(place, 10).forEach(moved -> port.resendMessage(place, moved.getMessageId(), "Q1", ""));
         assertThat(on("Q1")).extracting(message -> message.descriptor().offset() + " "
                 + message.descriptor().messageFlags() + " "
                 + new String(message.data(), StandardCharsets.ISO_8859_1))

@@ -67,6 +67,10 @@ final class Browser implements AutoCloseable {
         driver.navigate().refresh();
     }
 
+    void back() {
+        driver.navigate().back();
+    }
+
     String url() {
         return driver.getCurrentUrl();
     }

@@ -127,7 +127,7 @@ class LostServerIT {
     }
 
     private void loseAServer(String order, Callable<Boolean> isAtThePoint) throws Exception {
-        living.run("stop LP.ORDERS");
+        living.run("stop LP.ORDERS --this-server");
         await().untilAsserted(() -> assertThat(living.run("show LP.ORDERS")).contains("state: STOPPED"));
         shop.queues().send("ORDERS", List.of(order));
         try (ServerProcess server = start("lost", "DB_PORT=" + toDatabase.port()
@@ -159,7 +159,7 @@ class LostServerIT {
         Set<String> lost = branches.globalIds();
         livingToDatabase.hold(SlowCommits.COMMIT);
         shop.queues().send("ORDERS", List.of(livingOrder));
-        living.run("start LP.ORDERS");
+        living.run("start LP.ORDERS --this-server");
         await().until(livingToDatabase::isHolding);
         Set<String> listed = branches.globalIds();
         assertThat(listed).hasSize(lost.size() + 1);

@@ -27,6 +27,9 @@ record ApiRequest(String path, String form, boolean input, boolean streamed) {
         if (operands.stream().anyMatch(String::isBlank)) {
             throw new UsageException(verb + " takes " + verb.operands() + ", and none of them may be empty");
         }
+        refuseBoth(parsed, "--wait", "--no-wait");
+        refuseBoth(parsed, VerbOption.THIS_SERVER.flag(), VerbOption.FLEET.flag());
+        refuseBoth(parsed, VerbOption.THIS_SERVER.flag(), VerbOption.SERVER.flag());
         if (verb.path().contains("{id}")) {
             return new ApiRequest(verb.path().replace("{id}", PercentCode.segment(operands.get(0)))
                     + (wantsBytes(verb, parsed) ? "?binary=true" : ""), "", false, verb.writesFile());
@@ -53,9 +56,16 @@ record ApiRequest(String path, String form, boolean input, boolean streamed) {
             if (VerbOption.SERVER.value(parsed).isPresent()) {
                 throw new UsageException("--server applies to one port at a time");
             }
-            return new ApiRequest("api/" + verb + "-ports", repeated("port", operands), false, false);
+            return new ApiRequest("api/" + verb + "-ports" + query(verb.options(), parsed, ""),
+                    repeated("port", operands), false, false);
         }
         return forPort(verb, parsed, json, operands);
+    }
+
+    private static void refuseBoth(ParseResult parsed, String one, String other) {
+        if (parsed.hasMatchedOption(one) && parsed.hasMatchedOption(other)) {
+            throw new UsageException("give either " + one + " or " + other + ", not both");
+        }
     }
 
     /** Returns the path of a one-row list with the command's conditions. */

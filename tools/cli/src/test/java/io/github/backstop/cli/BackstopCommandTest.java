@@ -274,8 +274,9 @@ class BackstopCommandTest {
                 assertThat(asked).as(given).isEmpty();
                 assertThat(err.toString()).contains(option.flag());
             } else {
-                assertThat(asked).as(given).last().asString().containsPattern(
-                        option == VerbOption.FLEET ? "scope=fleet|fleet/ports" : option.parameter() + "=(7|true)");
+                assertThat(asked).as(given).filteredOn(request -> !verb.changes() || request.startsWith("POST"))
+                        .last().asString().containsPattern(option == VerbOption.FLEET ? "scope=fleet|fleet/ports"
+                                : option.parameter() + "=(7|true|server)");
             }
         }
     }

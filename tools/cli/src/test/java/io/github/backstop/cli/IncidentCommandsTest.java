@@ -79,16 +79,31 @@ class IncidentCommandsTest {
         assertThat(asked).containsExactly(request);
     }
 
-    @Test
-    void aServerIsNotIgnoredForSeveralPorts() {
-        assertThat(run("stop A B --server one")).isEqualTo(ExitCode.USAGE);
+    @ParameterizedTest
+    @CsvSource({"stop P --this-server, POST /api/ports/P/stop?scope=server",
+        "start A B --this-server, POST /api/start-ports?scope=server port=A&port=B",
+        "resend-failed --all --this-server --most 1, POST /api/jobs/resend?scope=server&all=true&most=1",
+        "resend-failed a --confirm 1-ab --per-second 0.5, POST /api/jobs/resend?confirm=1-ab&perSecond=0.5 id=a"})
+    void aScopeALimitAndAConfirmationArePassedOn(String command, String request) {
+        assertThat(run(command)).isEqualTo(ExitCode.DONE);
+        assertThat(asked).endsWith(request);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"stop A B --server one", "stop A --server one --this-server", "move-failed a --most 0",
+        "export-failed --all --fleet --this-server", "redrive-all P --most 00", "queue-work P move Q R --most 0",
+        "resend-failed a --per-second 0.0", "redrive-all P --wait --no-wait"})
+    void aLimitOfZeroOrAContradictionSendsNothing(String command) {
+        assertThat(run(command)).isEqualTo(ExitCode.USAGE);
         assertThat(asked).isEmpty();
     }
 
     @ParameterizedTest
     @CsvSource({"redrive-all P --most 5 --wait, /api/ports/P/redrive, incomplete, REFUSED",
         "redrive-state P --wait, /api/ports/P/redrive, done, DONE", "resend-failed a, /api/jobs/j1, done, DONE",
-        "job j1 --wait, /api/jobs/j1, incomplete, REFUSED",
+        "job j1 --wait, /api/jobs/j1, incomplete, REFUSED", "job-undo j0, /api/jobs/j1, incomplete, REFUSED",
+        "job-resume j1, /api/jobs/j1, incomplete, REFUSED", "job-undo j0, /api/jobs/j1, done, DONE",
+        "redrive-all P, /api/ports/P/redrive, incomplete, REFUSED",
         "failed-messages --text x, /api/failed-messages?text=x, incomplete, REFUSED"})
     void waitsAndExitsWithTheOutcome(String command, String polled, String outcome, ExitCode code) {
         replies.addAll(List.of(new Reply(200, "running", "1"), new Reply(200, "running", "2"),
@@ -101,7 +116,8 @@ class IncidentCommandsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"redrive-state P, incomplete", "resend-failed a --no-wait, running"})
+    @CsvSource({"redrive-state P, incomplete", "resend-failed a --no-wait, running",
+        "job-undo j0 --no-wait, running", "redrive-all P --no-wait, running"})
     void withoutWaitingTheOutcomeDoesNotCount(String command, String outcome) {
         replies.add(new Reply(200, outcome, "1"));
 

@@ -108,7 +108,7 @@ class LeastPrivilegeTest {
         port.stop();
         String id = port.browseMessages("BACKOUT", 10).get(0).getMessageId();
         assertThat(port.readMessage("BACKOUT", id, 100)).isNotNull();
-        port.handleMessage("RESEND", "BACKOUT", id, OPERATOR);
+        port.resendMessage("BACKOUT", id, "APP.ALIAS", OPERATOR);
         port.handleMessage("SKIP", "INPUT", id, OPERATOR);
         assertThat(port.browseMessages("INPUT", 10)).hasSize(1);
         mq.mqsc("ALTER QLOCAL(APP.BOQ) PUT(DISABLED)");

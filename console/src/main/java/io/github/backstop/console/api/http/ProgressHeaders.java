@@ -51,7 +51,7 @@ public final class ProgressHeaders {
             headers.add(NOTICE, notice("Job %s: %,d of %s.", job.id(), job.done(),
                     Format.count(job.total(), "message")));
         } else if (answer instanceof RedriveStatus redrive) {
-            headers.add(OUTCOME, outcome(redrive.state(), redrive.refused() == 0));
+            headers.add(OUTCOME, outcome(redrive.state(), redrive.redriven() == redrive.matched()));
             if (redrive.state().equals("RUNNING")) {
                 headers.add(NOTICE, notice("%,d sent, %,d refused.", redrive.redriven(), redrive.refused()));
             }

@@ -122,8 +122,33 @@ class FleetTest {
         assertThat(one.send("POST /start-ports?port=lp/orders&everywhere=true")).startsWith("200");
         assertThat(List.of(one.state("lp/orders"), two.state("lp/orders"))).containsOnly("STARTED");
 
-        assertThat(one.send("POST /ports/lp/orders/stop")).as("as released").contains("\"lp/orders is now stopped\"");
+        assertThat(one.send("POST /ports/lp/orders/stop?scope=server")).contains("\"lp/orders is now stopped\"");
         assertThat(two.state("lp/orders")).isEqualTo("STARTED");
+    }
+
+    @Test
+    void anActionThatSaysNeitherWhereNorForWhomIsRefusedUntilOneServerIsLeft() {
+        List<String> actions = List.of("POST /ports/lp/orders/stop", "POST /ports/lp/orders/start",
+                "POST /stop-ports?port=lp/orders", "POST /start-ports?port=lp/orders", "POST /jobs/resend?all=true",
+                "POST /jobs/delete?all=true&dryRun=true", "GET /failed-messages/export?all=true");
+        await().until(() -> one.notice("GET /ports") != null);
+
+        assertThat(actions).allSatisfy(action -> assertThat(one.send(action)).startsWith("409")
+                .contains("There are 2 servers", "--this-server"));
+        assertThat(one.send("POST /ports/lp/orders/stop?scope=server&server=two")).startsWith("400");
+        assertThat(one.send("POST /ports/lp/orders/stop?scope=fleet")).startsWith("400");
+        assertThat(List.of(one.state("lp/orders"), two.state("lp/orders"))).containsOnly("STARTED");
+        assertThat(one.send("POST /jobs/resend?all=true&scope=server")).doesNotContain("There are");
+        assertThat(one.send("POST /jobs/resend?group=g")).as("both have the same ports").doesNotContain("There are");
+
+        two.close();
+        // as if "one" had crashed before this run
+        POSTGRES.sql("update backstop_server set name = 'one', has_left = false, seen_at = seen_at - interval '1 hour' "
+                + "where name = 'two'");
+
+        await().until(() -> one.notice("GET /ports") == null
+                && one.fleet.lastKnownServers().servers().stream().allMatch(server -> server.name().equals("one")));
+        assertThat(actions).allSatisfy(action -> assertThat(one.send(action)).doesNotContain("There are"));
     }
 
     @Test
@@ -132,8 +157,8 @@ class FleetTest {
         for (String verb : List.of("stop", "start")) {
             String notice = "This covers only the server two, of 2 servers. To cover all, use: " + verb + "-everywhere";
             await().untilAsserted(() -> {
-                assertThat(two.notice("POST /ports/lp/orders/" + verb)).isEqualTo(notice);
-                assertThat(two.notice("POST /" + verb + "-ports?port=lp/orders")).isEqualTo(notice);
+                assertThat(two.notice("POST /ports/lp/orders/" + verb + "?scope=server")).isEqualTo(notice);
+                assertThat(two.notice("POST /" + verb + "-ports?port=lp/orders&scope=server")).isEqualTo(notice);
             });
         }
         await().untilAsserted(() -> assertThat(one.notice("GET /ports")).contains("only the server one", "use: fleet"));
@@ -199,7 +224,9 @@ class FleetTest {
 
         await().untilAsserted(() -> assertThat(one.overview()).contains("data-port=\"refunds\"", "Q.refunds"));
         assertThat(one.page("refunds")).contains("Stop on two", "port/messages?name=refunds");
-        assertThat(one.send("POST /ports/refunds/stop")).startsWith("404").contains("it is on two. Name a server");
+        assertThat(one.send("POST /jobs/resend?group=g")).startsWith("409").contains("--fleet");
+        assertThat(one.send("POST /ports/refunds/stop?scope=server")).startsWith("404")
+                .contains("it is on two. Name a server");
         assertThat(two.state("refunds")).isEqualTo("STARTED");
         assertThat(one.send("POST /ports/refunds/stop-everywhere")).startsWith("200");
         assertThat(two.state("refunds")).isEqualTo("STOPPED");
@@ -228,7 +255,9 @@ class FleetTest {
                     .contains("Nothing was changed");
             assertThat(one.send("POST /ports/lp/orders/stop?server=one")).startsWith("200");
             assertThat(one.state("lp/orders")).isEqualTo("STOPPED");
+            assertThat(one.send("POST /ports/lp/orders/start?scope=server")).startsWith("200");
             assertThat(one.notice("POST /ports/lp/orders/stop")).contains("only the server one", "own address");
+            assertThat(one.state("lp/orders")).isEqualTo("STOPPED");
             assertThat(one.send("GET /jobs")).startsWith("200 {\"jobs\":[],\"problem\":\"The journal is unavailable");
             assertThat(one.notice("GET /jobs")).contains("The list is incomplete", "The journal is unavailable");
         } finally {

@@ -65,7 +65,7 @@ final class HeaderScenario {
         try (StandalonePort server = new StandalonePort(new ScenarioBean(ScratchMessages.GOOD))) {
             ListenerPortMXBean port = server.start(properties);
             port.handleMessage("move", "INPUT", id, "backstop-acceptance");
-            port.handleMessage("resend", "BACKOUT", id, "backstop-acceptance");
+            port.resendMessage("BACKOUT", id, scratch.input(), "backstop-acceptance");
         } catch (ResourceException | JMException failure) {
             throw new IllegalStateException(failure);
         }

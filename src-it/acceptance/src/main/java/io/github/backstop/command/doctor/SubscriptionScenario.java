@@ -43,11 +43,13 @@ final class SubscriptionScenario {
             MessageConsumer other = session.createConsumer(topic);
             MessageConsumer subscriber = session.createSharedDurableConsumer(topic, NAME);
             try {
+                String queue;
                 try (subscriber) {
                     TopicProbes.threshold(scratch, subscriber);
+                    queue = TopicProbes.queueOf(subscriber);
                 }
                 TopicProbes.publish(scratch, session, ScratchMessages.GOOD);
-                failAndResend(scratch);
+                failAndResend(scratch, queue);
                 ProbeFailure.unless(other.receiveNoWait() != null && other.receiveNoWait() == null,
                         "another subscriber did not get the publication exactly once");
             } finally {
@@ -58,7 +60,8 @@ final class SubscriptionScenario {
         return "a moved publication returned to its durable subscription, and to no other";
     }
 
-    private static void failAndResend(Scratch scratch) throws MQException, InterruptedException, ProbeFailure {
+    private static void failAndResend(Scratch scratch, String queue)
+            throws MQException, InterruptedException, ProbeFailure {
         Map<String, String> properties = new HashMap<>(scratch.properties());
         properties.putAll(Map.of("destination", scratch.options().topic().orElseThrow(), "destinationType",
                 Topic.class.getName(), "subscriptionDurability", "Durable", "subscriptionName", NAME,
@@ -70,7 +73,7 @@ final class SubscriptionScenario {
                     && QueueAttributes.read(scratch.manager(), scratch.backout()).depth() > 0
                     && !port.browseMessages("BACKOUT", 1).isEmpty());
             fixed.set(true);
-            port.handleMessage("resend", "BACKOUT", port.browseMessages("BACKOUT", 1).get(0).getMessageId(), NAME);
+            port.resendMessage("BACKOUT", port.browseMessages("BACKOUT", 1).get(0).getMessageId(), queue, NAME);
             await(scratch, port, "was resent, but not delivered", () -> port.getCommitted() == 1);
         } catch (ResourceException | JMException failure) {
             throw new IllegalStateException(failure);

@@ -1,0 +1,147 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.adminit;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import jakarta.jms.JMSContext;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/** A tick and a confirmation stay with their messages while the list changes. */
+@Tag("console")
+@ExtendWith(Installation.Shared.class)
+class ConfirmationIT {
+
+    private static final List<String> QUEUES = List.of("CRATES", "PALLETS", "PARCELS");
+    private static final String ROWS = "main tbody tr";
+    private static final String START_JOB = "[data-action=start-job]";
+
+    private static Installation installation;
+    private static Browser browser;
+
+    @BeforeAll
+    static void failTenOrdersOnEachPort(Installation shared) throws Exception {
+        installation = shared;
+        browser = shared.browser();
+        Path directory = Files.createTempDirectory(Installation.TARGET, "confirmation");
+        Files.writeString(directory.resolve("outage"), "");
+        try (JMSContext context = shared.connect()) {
+            for (String queue : QUEUES) {
+                shared.queueManager().mqsc("""
+                        DEFINE QLOCAL(%1$s.BOQ)
+                        DEFINE QLOCAL(%1$s.TRASH)
+                        DEFINE QLOCAL(%1$s) BOTHRESH(1) BOQNAME(%1$s.BOQ)
+                        """.formatted(queue));
+                IntStream.range(0, 10).forEach(i -> Incident.send(context, queue, "ORD-90" + i, "customer"));
+            }
+        }
+        shared.server().asadmin("deploy", ShopApplication.write(directory, QUEUES).toString());
+        await().until(() -> QUEUES.stream().allMatch(queue -> depth(queue) == 10));
+        shared.awaitConsole();
+        shared.logIn(Installation.OPERATOR, "");
+    }
+
+    @AfterAll
+    static void undeploy() throws Exception {
+        browser.visit("about:blank");
+        installation.server().asadmin("undeploy", "shop");
+    }
+
+    @Test
+    void afterADeleteBackShowsNoTickOnTheRowsThatMovedUp() {
+        List<String> orders = openList("CRATES", 10);
+        tick(2, 4);
+        browser.click("[value=delete]");
+        browser.awaitText("#ports, #queues", "LP.CRATES", "CRATES.BOQ");
+        assertThat(browser.texts("#first-messages tbody td:nth-child(2)"))
+                .containsExactlyInAnyOrder(orders.get(1), orders.get(3));
+        browser.click("[name=confirm]");
+        browser.click(START_JOB);
+        browser.awaitText("#live .badge, #done", "Done\n2");
+
+        browser.back();
+
+        browser.awaitCount(ROWS, 8);
+        assertThat(ticked()).isEmpty();
+    }
+
+    @Test
+    void aColleaguesDeleteMovesNoTickAndRefusesTheConfirmation() throws Exception {
+        List<String> orders = openList("PALLETS", 10);
+        tick(2);
+        browser.click("[value=delete]");
+        browser.awaitText("h1", "Delete 1 message");
+        take("PALLETS", orders.get(0));
+        // A confirmation by conditions reads the queue again.
+        browser.run("return fetch('confirm?port=LP.PALLETS').then(answer => answer.status)");
+
+        browser.click("[data-back]");
+
+        browser.awaitCount(ROWS, 9);
+        assertThat(ticked()).isSubsetOf(orders.get(1));
+
+        browser.visit(installation.url("failures?port=LP.PALLETS"));
+        browser.click(".groups .danger");
+        browser.awaitText("main", "Delete 9 messages", "LP.PALLETS", "PALLETS.BOQ", "And 4 more");
+        browser.awaitCount(".facts .pattern", 1);
+        browser.photographForms("confirm-delete");
+        take("PALLETS", orders.get(1));
+        browser.click("[name=confirm]");
+        browser.click(START_JOB);
+
+        browser.awaitText("form output", "Nothing was done", "now has 8 messages", "reload the page");
+        assertThat(depth("PALLETS")).isEqualTo(8);
+    }
+
+    @Test
+    void aPortThatStopsMovesNoTickOnTheOverview() {
+        browser.visit(installation.url(""));
+        browser.click("[aria-label='Select LP.CRATES']");
+        browser.click("tr[data-port='LP.PARCELS'] th a");
+        browser.click("[data-action=stop]");
+        browser.click("#confirm-yes");
+        browser.awaitText("main", "Stopped");
+
+        browser.back();
+
+        browser.awaitText(ROWS + ":first-child", "LP.PARCELS");
+        assertThat(browser.texts(ROWS + ":has(:checked) th")).isSubsetOf("LP.CRATES");
+    }
+
+    private static List<String> openList(String queue, int size) {
+        await().untilAsserted(() -> {
+            browser.visit(installation.url("messages?port=LP." + queue));
+            assertThat(browser.texts(ROWS)).hasSize(size).noneMatch(row -> row.contains("Cause not known"));
+        });
+        return browser.texts(ROWS + " td:nth-child(3)");
+    }
+
+    private static void tick(int... rows) {
+        IntStream.of(rows).forEach(row -> browser.click(ROWS + ":nth-child(" + row + ") input"));
+    }
+
+    /** The browser restores a form once the page has loaded. */
+    private static List<String> ticked() {
+        browser.awaitTrue("the page", "return document.readyState === 'complete'");
+        return browser.texts(ROWS + ":has(:checked) td:nth-child(3)");
+    }
+
+    private static void take(String queue, String order) throws Exception {
+        try (JMSContext context = installation.connect()) {
+            assertThat(context.createConsumer(context.createQueue(queue + ".BOQ"), "JMSCorrelationID = '" + order + "'")
+                    .receiveNoWait()).isNotNull();
+        }
+    }
+
+    private static int depth(String queue) {
+        return installation.queueManager().queue(queue + ".BOQ").depth();
+    }
+}
