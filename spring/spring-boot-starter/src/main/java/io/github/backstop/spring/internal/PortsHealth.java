@@ -3,6 +3,7 @@ package io.github.backstop.spring.internal;
 
 import io.github.backstop.port.internal.status.Condition;
 import io.github.backstop.port.internal.status.FailingMessages;
+import io.github.backstop.port.management.LeftPort;
 import io.github.backstop.port.management.ListenerPortMXBean;
 import io.github.backstop.port.settings.InvalidPropertyException;
 import io.github.backstop.port.state.StoppedBy;
@@ -19,20 +20,18 @@ import java.util.stream.Stream;
  * replicas, and their restart would not end it. Boot leaves DEGRADED out of the application's status.
  */
 final class PortsHealth {
-    /** Only limits that the application has set: a listener that runs for long must not fail a probe that it passed. */
-    static final List<String> DEFAULT = List.of("POISON", "SEQUENTIAL_FAILURES");
-    private static final List<String> WITH_PROFILE =
-            List.of("POISON", "SEQUENTIAL_FAILURES", "NO_PLACE_FOR_MESSAGE", "STALLED");
+    /** As on a server: one bad message must not fail a probe. Only a server stops an adapter, so no port is DOWN. */
+    static final List<String> DEFAULT = List.of(LeftPort.STOPPED_BY);
     private static final List<String> CAUSES = Stream.concat(Arrays.stream(StoppedBy.values()).map(Enum::name),
-            Stream.of("STALLED", "PAUSED", "RECOVERING", "NONE")).toList();
+            Stream.of(LeftPort.STOPPED_BY, "STALLED", "PAUSED", "RECOVERING", "NONE")).toList();
 
     private final ListenerPorts ports;
     private final List<String> down;
 
     PortsHealth(ListenerPorts ports) {
         this.ports = ports;
-        down = ports.properties().healthDown().orElse(ports.properties().hasProfile() ? WITH_PROFILE : DEFAULT)
-                .stream().map(name -> name.toUpperCase(Locale.ROOT)).toList();
+        down = ports.properties().healthDown().orElse(DEFAULT).stream()
+                .map(name -> name.toUpperCase(Locale.ROOT)).toList();
         if (!CAUSES.containsAll(down)) {
             throw new InvalidPropertyException(StarterProperties.HEALTH_DOWN, String.join(",", down),
                     "some of " + CAUSES);

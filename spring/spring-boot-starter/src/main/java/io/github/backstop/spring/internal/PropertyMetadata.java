@@ -21,8 +21,7 @@ public final class PropertyMetadata {
         entries.add(entry("backstop.ports", "java.util.Map<java.lang.String,java.lang.Object>", "Values for one "
                 + "port, as backstop.ports.NAME.PROPERTY. NAME is the listener's id, or else its destination.", ""));
         entries.add(entry(StarterProperties.HEALTH_DOWN, "java.util.List<java.lang.String>",
-                "The causes for which a port makes the application's health DOWN, or NONE. The production profile adds "
-                        + "NO_PLACE_FOR_MESSAGE and STALLED to the default.",
+                "The causes for which a port makes the application's health DOWN, such as POISON or STALLED.",
                 String.join(",", PortsHealth.DEFAULT)));
         entries.add(entry(BackstopAutoConfiguration.PORTS_HEALTH, "java.lang.Boolean",
                 "Whether to enable the health component listenerPorts.", "true"));

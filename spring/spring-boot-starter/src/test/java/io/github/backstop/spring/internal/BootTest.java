@@ -118,7 +118,7 @@ class BootTest {
     }
 
     @Test
-    void aStoppedPortIsNeverUpAndOnlyPoisonTakesTheApplicationDown() throws JMException {
+    void aStoppedPortIsNeverUpAndPoisonDoesNotTakeTheApplicationDown() throws JMException {
         assertThat(ofPorts()).contains("status=UP");
         assertThat(call("Listenerports", "act", "ORDERS", "stop").toString()).contains("state=STOPPED");
         assertThat(ofPorts()).contains("status=DEGRADED");
@@ -131,7 +131,8 @@ class BootTest {
 
         site.send("STRICT", "bad");
         Ports.awaitState("STRICT", "STOPPED");
-        assertThat(health().get("status")).isEqualTo("DOWN");
+        assertThat(ofPorts()).contains("status=DEGRADED");
+        assertThat(health().get("status")).isEqualTo("UP");
         assertThat(component("listenerPortConditions").get("status")).isEqualTo("UP");
         assertThat(call("Listenerports", "ports").toString()).contains("stoppedBy=POISON", "condition=Stopped");
         Ports.port("STRICT").handleMessage("move", "", Ports.port("STRICT").getLastFailedMessageId(), "test");

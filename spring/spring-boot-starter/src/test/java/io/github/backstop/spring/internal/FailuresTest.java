@@ -14,6 +14,7 @@ import java.net.InetSocketAddress;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -212,9 +213,12 @@ class FailuresTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"none, DEGRADED", "production, DOWN"})
-    void aListenerThatRunsForLongTakesTheApplicationDownOnlyWithTheProfile(String profile, String expected) {
-        site.start(Map.of("backstop.profile", profile, "backstop.hung-delivery-threshold", "1"), Simple.class);
+    @CsvSource({", DEGRADED", "ADAPTER_STOPPED, DEGRADED", "'POISON,STALLED', DOWN"})
+    void aListenerThatRunsForLongTakesTheApplicationDownOnlyOnRequest(String down, String expected) {
+        Map<String, String> properties = new HashMap<>(Map.of("backstop.profile", "production",
+                "backstop.hung-delivery-threshold", "1"));
+        properties.compute(StarterProperties.HEALTH_DOWN, (name, none) -> down);
+        site.start(properties, Simple.class);
         Semaphore finish = new Semaphore(0);
         application().work = text -> finish.acquireUninterruptibly();
         site.send("ORDERS", "1");
