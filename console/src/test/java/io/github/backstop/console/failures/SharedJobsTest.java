@@ -74,7 +74,7 @@ class SharedJobsTest extends FleetIncident {
 
     /** Loses the database and stands still just after a transfer, which is all that others see of a killed server. */
     private void freeze(String operation) {
-        if (operation.equals("transfer") && transfers.incrementAndGet() == freezeAfter) {
+        if (List.of("transfer", "moveAs").contains(operation) && transfers.incrementAndGet() == freezeAfter) {
             POSTGRES.cut("two", true);
             thawed.join();
         }

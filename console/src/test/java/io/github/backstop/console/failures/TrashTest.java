@@ -19,6 +19,8 @@ import io.github.backstop.fleet.internal.queues.Action;
 import io.github.backstop.port.management.ListenerPortMXBean;
 import io.github.backstop.ra.server.Ports;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HexFormat;
@@ -29,6 +31,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Deletes with default settings, through each route that has one. */
@@ -125,14 +128,16 @@ class TrashTest extends Incident {
         assertThat(List.of(depth("ORDERS"), depth(TRASH))).containsExactly(0, 0);
     }
 
-    @Test
-    void aFullTrashQueueLeavesTheMessageWhereItIs() throws Exception {
-        queueManager.mqsc("ALTER QLOCAL(" + TRASH + ") MAXDEPTH(0)");
-        MQMessage order = order(Route.INPUT);
-        sender.put("ORDERS", order);
+    @ParameterizedTest
+    @CsvSource({"MAXDEPTH(0), SELECTION, MQRC_Q_FULL", "PUT(DISABLED), SELECTION, MQRC_PUT_INHIBITED",
+        "MAXMSGL(1), INPUT, MQRC_MSG_TOO_BIG_FOR_Q"})
+    void aTrashQueueThatRefusesPutsLeavesTheMessageWhereItIs(String limit, Route route, String why) throws Exception {
+        queueManager.mqsc("ALTER QLOCAL(" + TRASH + ") " + limit);
+        MQMessage order = order(route);
+        sender.put(route.queue, order);
 
-        assertThat(delete(Route.INPUT, order, "")).startsWith("409").contains("MQRC_Q_FULL", "--permanently");
-        assertThat(depth("ORDERS")).isOne();
+        assertThat(delete(route, order, "")).startsWith("409").contains(why, "--permanently");
+        assertThat(depth(route.queue)).isOne();
     }
 
     @Test
@@ -255,11 +260,11 @@ class TrashTest extends Incident {
         sender.put("BOQ", Sender.jms("ORDERS", "", "wrong"));
         String id = list(MessageQuery.ALL).get(0).id();
         byte[] body = "right".getBytes(StandardCharsets.UTF_8);
-        queueManager.mqsc("ALTER QLOCAL(" + TRASH + ") MAXDEPTH(0)");
+        queueManager.mqsc("ALTER QLOCAL(" + TRASH + ") MAXMSGL(1)");
         assertThatThrownBy(() -> jobs.editAndResend(id, body, "", false, OPERATOR))
                 .isInstanceOf(NoTrashException.class).hasMessageContaining(TRASH);
         assertThat(List.of(depth("BOQ"), depth("ORDERS"))).containsExactly(1, 0);
-        queueManager.mqsc("ALTER QLOCAL(" + TRASH + ") MAXDEPTH(1)");
+        queueManager.mqsc("ALTER QLOCAL(" + TRASH + ") MAXMSGL(1000) MAXDEPTH(1)");
 
         String job = jobs.editAndResend(id, body, "", false, OPERATOR).job();
 
@@ -285,6 +290,20 @@ class TrashTest extends Incident {
         assertThatThrownBy(() -> contents.readKept(job, OPERATOR)).isInstanceOf(SecurityException.class);
         rules.set("allow originals\nhide port LP.REFUNDS");
         assertThat(contents.readKept(job, OPERATOR).bytes()).asString(StandardCharsets.UTF_8).isEqualTo("secret");
+    }
+
+    @Test
+    void aDeleteInTheFirstFormatIsUndone() throws Exception {
+        MQMessage kept = Sender.withSharedId(Sender.text("order"));
+        kept.feedback = 943_430_920;
+        sender.put(TRASH, Sender.withSharedId(Sender.text("somebody else's")), kept);
+        String rows = Files.readString(Path.of("src/test/resources/io/github/backstop/console/trash-1/jobs.sql"));
+        journal.database().transaction(connection -> Sql.update(connection, rows));
+
+        end(jobs.undo(jobs.recent().jobs().get(0).id(), OPERATOR));
+
+        assertThat(bodies("BOQ")).containsExactly("order");
+        assertThat(first("BOQ")).extracting(back -> back.report, back -> back.feedback).containsExactly(64, 65536);
     }
 
     private static MQMessage order(Route route) {

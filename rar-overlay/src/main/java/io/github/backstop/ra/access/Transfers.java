@@ -3,6 +3,8 @@ package io.github.backstop.ra.access;
 
 import com.ibm.mq.MQException;
 import com.ibm.mq.MQMessage;
+import com.ibm.mq.MQQueue;
+import com.ibm.mq.MQQueueManager;
 import com.ibm.mq.constants.CMQC;
 import io.github.backstop.dlq.Reasons;
 import io.github.backstop.dlq.internal.OperatorQueue;
@@ -18,6 +20,7 @@ import io.github.backstop.ra.access.QueueAccessMXBean.Status;
 import io.github.backstop.ra.access.QueueAccessMXBean.Transfer;
 import io.github.backstop.ra.access.QueueAccessMXBean.TransferResult;
 import io.github.backstop.ra.mq.MqFailure;
+import io.github.backstop.ra.requeue.MessageOrigin;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -45,7 +48,27 @@ final class Transfers {
             }
             reason = e.getReason();
         }
+        if (reason == CMQC.MQRC_NONE) {
+            reason = refusalOfAnyPut(session.manager(), MessageOrigin.resolve(session.manager(), queue));
+        }
         return reason == CMQC.MQRC_NONE ? "" : Reasons.describe(reason);
+    }
+
+    /** A refused put would raise the BackoutCount of each message of the job. */
+    private static int refusalOfAnyPut(MQQueueManager manager, String base) {
+        try {
+            MQQueue queue = manager.accessQueue(base, CMQC.MQOO_INQUIRE);
+            try {
+                if (queue.getInhibitPut() == CMQC.MQQA_PUT_INHIBITED) {
+                    return CMQC.MQRC_PUT_INHIBITED;
+                }
+                return queue.getCurrentDepth() >= queue.getMaximumDepth() ? CMQC.MQRC_Q_FULL : CMQC.MQRC_NONE;
+            } finally {
+                queue.close();
+            }
+        } catch (MQException grantedOnTheAliasAlone) {
+            return CMQC.MQRC_NONE;
+        }
     }
 
     /** @param descriptor what a move gives the message; empty to leave it unchanged */

@@ -70,9 +70,9 @@ final class TrashQueues {
         try (QueueSession session = context.ports().open(port.route(), 0)) {
             String problem = session.trash().problem(trash);
             if (!problem.isEmpty()) {
-                throw new NoTrashException("The trash queue " + trash + " cannot be used: " + problem + ". It needs "
-                        + definition(port, trash) + ", and the user of port " + port.port()
-                        + " needs GET, BROWSE, INQ, PUT and PASSALL on it.");
+                throw new NoTrashException("The trash queue " + trash + " cannot be used: " + problem
+                        + ". It must exist and have room, as after " + definition(port, trash)
+                        + ". The user of port " + port.port() + " needs GET, BROWSE, INQ, PUT and PASSALL on it.");
             }
             String base = session.baseName(trash);
             requireUnused(port, trash, base);
