@@ -130,10 +130,14 @@ final class Installation implements AutoCloseable {
     }
 
     static JMSContext connect(EmbeddedQueueManager queueManager) throws JMSException {
+        return connect(queueManager.port());
+    }
+
+    static JMSContext connect(int port) throws JMSException {
         MQConnectionFactory factory = new MQConnectionFactory();
         factory.setTransportType(WMQConstants.WMQ_CM_CLIENT);
         factory.setHostName("127.0.0.1");
-        factory.setPort(queueManager.port());
+        factory.setPort(port);
         factory.setChannel("SYSTEM.DEF.SVRCONN");
         return factory.createContext();
     }
