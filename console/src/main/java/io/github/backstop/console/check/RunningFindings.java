@@ -31,7 +31,7 @@ final class RunningFindings {
         List<Finding> found = new ArrayList<>();
         if (!condition.kind().isHealthy()) {
             found.add(finding(rule(condition), subject, "its condition is " + condition.label() + ": ",
-                    Diagnoses.of(here)));
+                    Diagnoses.of(here), !condition.status().cause().isEmpty()));
         }
         long readers = servers.stream().filter(server -> server.condition().kind() != Condition.STANDBY).count();
         if (readers > 1) {
@@ -49,9 +49,13 @@ final class RunningFindings {
         };
     }
 
-    private static Finding finding(Rule rule, String subject, String start, Diagnosis diagnosis) {
-        return rule.of(subject, start + diagnosis.problem() + "; " + diagnosis.outlook(),
-                diagnosis.action()).because(diagnosis.cause());
+    /** @param quotes whether the cause is an exception or a bean's reason, and not Backstop's own words */
+    private static Finding finding(Rule rule, String subject, String start, Diagnosis diagnosis, boolean quotes) {
+        String text = start + diagnosis.problem() + "; " + diagnosis.outlook();
+        if (quotes || diagnosis.cause().isEmpty()) {
+            return rule.of(subject, text, diagnosis.action()).because(diagnosis.cause());
+        }
+        return rule.of(subject, text + "; " + diagnosis.cause(), diagnosis.action());
     }
 
     static List<Finding> ofFleet(Fleet fleet, FleetView view, boolean wholeFleet) {
@@ -62,11 +66,11 @@ final class RunningFindings {
             if (!port.refusal().isEmpty() && (wholeFleet || refusedHere.contains(port.name()))) {
                 found.add(Rule.REFUSED.of(subject, port.refusal(), "correct that, and deploy the application again"));
             } else if (port.isMissing()) {
-                found.add(finding(Rule.NOT_DELIVERING, subject, "", Diagnoses.of(port, port.worst())));
+                found.add(finding(Rule.NOT_DELIVERING, subject, "", Diagnoses.of(port, port.worst()), false));
             }
         }
         FleetServer.gone(view.servers()).forEach(server -> found.add(
-                finding(Rule.SERVER_GONE, FLEET, "", GoneServers.diagnosis(server))));
+                finding(Rule.SERVER_GONE, FLEET, "", GoneServers.diagnosis(server), false)));
         String journal = fleet.journalProblem();
         if (!journal.isEmpty()) {
             found.add(Rule.JOURNAL_UNAVAILABLE.of("journal", "the causes and origins of failed messages are not "

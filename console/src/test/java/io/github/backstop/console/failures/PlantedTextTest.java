@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.github.backstop.console.failures.EveryAnswer.Answer;
+import io.github.backstop.console.testing.FakePort;
 import io.github.backstop.console.testing.Http;
 import io.github.backstop.console.testing.PrivacyRules;
 import io.github.backstop.fleet.internal.member.TestServer;
@@ -15,6 +16,7 @@ import io.github.backstop.formats.internal.TextCut;
 import io.github.backstop.port.event.HistoryEntry;
 import io.github.backstop.port.event.JournalRecorder;
 import io.github.backstop.port.management.ListenerPortMXBean;
+import io.github.backstop.port.state.PortIdentity;
 import io.github.backstop.ra.BackstopActivationSpec;
 import io.github.backstop.ra.server.Ports;
 import io.github.backstop.ra.server.TestBean;
@@ -24,6 +26,7 @@ import io.github.backstop.testing.corpus.Order;
 import io.github.backstop.testing.corpus.Orders;
 import java.net.ConnectException;
 import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.sql.SQLException;
 import java.time.Instant;
@@ -117,6 +120,18 @@ class PlantedTextTest extends Incident {
             assertThat(actuator(ports.get(port))).contains(PLANTED);
         }
         assertNotificationsKeepOnlyClassCodesAndFrame();
+    }
+
+    @Test
+    void aViewerStillLearnsWhyASettingWasRefused() throws Exception {
+        new FakePort("LP.WRONG", "STOPPED").with("StoppedBy", "CONFIGURATION")
+                .with("Reason", "retryFor=x is invalid: expected a number").in(MBEANS);
+        try {
+            assertThat(List.of(console.send("GET /check", Http.VIEWER), console.page("LP.WRONG", Http.VIEWER)))
+                    .allSatisfy(view -> assertThat(view).contains("retryFor=x is invalid: expected a number"));
+        } finally {
+            MBEANS.unregisterMBean(new PortIdentity("LP.WRONG", "", "").objectName());
+        }
     }
 
     @Test
@@ -234,14 +249,24 @@ class PlantedTextTest extends Incident {
         journal.flush();
     }
 
+    /** Returns the job that keeps the original in the trash. The edited message fails again. */
+    private String editOne() {
+        FailedMessage row = list(MessageQuery.of("LP.ORDERS", "")).get(0);
+        String job = jobs.editAndResend(row.id(), PLANTED.getBytes(StandardCharsets.UTF_8), "", false, OPERATOR).job();
+        awaitDepth("ORDERS.TRASH", 1);
+        awaitDepth("BOQ", corpus.of("ORDERS").size());
+        return job;
+    }
+
     private List<Map<String, String>> subjects() {
+        String edit = editOne();
         List<FailedMessage> rows = list(MessageQuery.ALL);
         console.failures.messages().refresh();
         await().until(() -> !console.failures.messages().overview().freshness().indexing());
         String job = console.failures.jobs().start(new JobRequest(Action.RESEND, EVERYTHING, "", 0, 0, true, true),
                 OPERATOR).id();
         List<Map<String, String>> subjects = new ArrayList<>(List.of(Map.of(), Map.of("id", job),
-                Map.of("split", "true", "all", "true")));
+                Map.of("id", edit), Map.of("split", "true", "all", "true")));
         for (String queue : ports.keySet()) {
             String port = "LP." + queue;
             subjects.add(Map.of("port", port, "name", port));

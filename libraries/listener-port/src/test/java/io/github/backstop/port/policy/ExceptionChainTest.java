@@ -3,6 +3,7 @@ package io.github.backstop.port.policy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.backstop.port.internal.cause.RootCauses;
 import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
 import java.util.List;
@@ -62,6 +63,17 @@ class ExceptionChainTest {
         assertThat(reported.withChainOf(wrapped).chain()).isEqualTo(ExceptionChain.of(wrapped));
         assertThat(reported.withChainOf(wrapped).text()).containsOnlyOnce("ORD-1").doesNotContain("reflect");
         assertThat(reported.withChainOf(null).chain().summary()).contains("ORD-1");
+    }
+
+    /** A class reaches metrics and viewers, so a word of the text must not pass for one. */
+    @Test
+    void onlyWhatIsWrittenAsAClassIsACauseInTheInterceptorsReport() {
+        for (String cause : List.of("ana.lima", "10.0.0.7", "order.xml: line 3", "shop.NoStock: sold out")) {
+            FailureCause reported = new FailureCause("shop.Refusal", "refused; caused by " + cause, "");
+
+            assertThat(RootCauses.of(null, reported, FailureCause.NONE).exceptionClass()).as(cause)
+                    .isEqualTo(cause.startsWith("shop.") ? "shop.NoStock" : "shop.Refusal");
+        }
     }
 
     @Test

@@ -17,7 +17,8 @@ public final class RootCauses {
     private static final Pattern TRANSACTION_FAILURE = Pattern.compile("((jakarta|javax)\\.transaction|org\\.omg)\\..*"
             + "|(jakarta|javax|com\\.ibm\\.websphere)\\..*TransactionRolledback.*");
     /** How the interceptor of each release appends a cause to the outermost exception's message. */
-    private static final Pattern CAUSED_BY = Pattern.compile("; caused by (?=[\\w$]++(?:\\.[\\w$]++)++(?:: |; c|$))");
+    private static final Pattern CAUSED_BY = Pattern.compile(
+            "(?U); caused by (?=(?:[\\w$]++\\.)++\\p{Lu}[\\w$]*+(?:: |; c|$))");
 
     private RootCauses() { }
 
