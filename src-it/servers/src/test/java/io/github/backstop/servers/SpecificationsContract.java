@@ -43,7 +43,7 @@ abstract class SpecificationsContract {
     static final ReaderModule NAMED = new ReaderModule("named", Map.of("Unnamed", "queueName=UNNAMED",
             "First", "listenerPort=SHARED queueName=SHARED messageSelector=JMSPriority=1",
             "Second", "listenerPort=SHARED queueName=SHARED messageSelector=JMSPriority=2",
-            "Audit", "listenerPort=AUDIT connectionFactoryLookup=jms/shop topicName=audit clientId=audit"
+            "Audit", "listenerPort=AUDIT connectionFactoryLookup=jms/shop topicName=audit"
                     + " destinationType=jakarta.jms.Topic subscriptionDurability=Durable subscriptionName=audit"));
     static final List<ReaderModule> MODULES = List.of(QUEUES, SELECTORS, NAMED);
 
@@ -175,14 +175,13 @@ abstract class SpecificationsContract {
     }
 
     @Test
-    void theFactorysClientIdWinsWithAWarning() throws IOException {
+    void aSubscriberHasItsFactorysClientId() throws IOException {
         awaitText(ports.port("AUDIT"), "State", "STARTED");
 
         ByteArrayOutputStream subscriptions = new ByteArrayOutputStream();
         queueManager.mqscPrompt(new BufferedReader(new StringReader("DISPLAY SUB(*)\n")),
                 new PrintStream(subscriptions, true, StandardCharsets.UTF_8));
         assertThat(subscriptions.toString(StandardCharsets.UTF_8)).contains("JMS:QM1:shop:audit");
-        assertThat(server.output()).contains("BSTP5155W port AUDIT");
     }
 
     @ParameterizedTest

@@ -37,7 +37,7 @@ public record CopiedValues(String bean, ActivationConfig config, Map<String, Str
         if (config.delegate().isEmpty()) {
             Map<String, String> connection = config.connection().properties();
             for (PropertyDefinition<?> property : AdapterProperties.CONNECTION) {
-                // clientId has a rule of its own
+                // a conflict of clientId is refused
                 if (!property.equals(AdapterProperties.CLIENT_ID) && isOverridden(property, connection)) {
                     found.add(finding(subject, property, factory(), "a connection factory that only this port names"));
                 }
