@@ -68,6 +68,7 @@ class ProductionMigrationIT extends PayaraDomain {
                 .replace("MQ_KEYS_FILE=", "MQ_KEYS_FILE=" + shop.file("orders.p12"))
                 .replace("MQ_TRUST_FILE=", "MQ_TRUST_FILE=" + shop.file("trust.p12")), "server.env");
         shop.run("env | sed -n 's/^DB_/JOURNAL_/p' >> server.env");
+        shop.queues().mqsc("DELETE QLOCAL(ORDERS.TRASH)"); // the guide's script has defined it for the same queue
         shop.queues().mqsc(Files.readString(shop.file(OUTPUT + "production.mqsc")) + """
                 ALTER CHANNEL(ORDERS.SVRCONN) CHLTYPE(SVRCONN) SSLCIPH(ECDHE_ECDSA_AES_128_GCM_SHA256)
                 SET AUTHREC PROFILE('ORDERS.BACKOUT') OBJTYPE(QUEUE) PRINCIPAL('orders') AUTHADD(ALLMQI)

@@ -44,7 +44,8 @@ final class ProductionQueues {
                 * Where a queue has a BOQNAME that you want to keep, first delete the two
                 * lines that name the new one. Give the port's user authority on that queue.
                 * The console keeps deleted messages on the TRASH queue. Give it the limits of
-                * the backout queue, and complete its grant with the port's user.
+                * the backout queue, and complete its grant with the port's user. Delete its
+                * DEFINE if it exists already.
                 """);
         byManager.forEach((manager, commands) -> script.append("\n* Queue manager ").append(Quoting.line(manager))
                 .append(".\n").append(String.join("", commands)));
