@@ -19,6 +19,8 @@ final class Sightings {
     /** An inherited message gets fewer lookups, because it has no clock that could move a resent message early. */
     private static final int INHERITED_MISSES = 2;
     private static final long INHERITED_INTERVAL_MILLIS = 120_000;
+    /** For alerts, a message is assumed to be still on its queue for this long after it was last seen. */
+    private static final long FRESH_MILLIS = 10_000;
 
     /** Whether the last lookup found it. If not, another server may have processed it. */
     boolean present;
@@ -68,6 +70,11 @@ final class Sightings {
         return inDelivery ? 0 : now - lookedMillis;
     }
 
+    /** Returns for how long another server may have had the message processed, as far as an alert is concerned. */
+    long doubtfulMillis(long now) {
+        return Math.max(0, unseenMillis(now) - FRESH_MILLIS);
+    }
+
     /**
      * Returns whether a lookup is due. A listed message gets one often, to keep the list correct. Those for a missing
      * message span ten times its slowest delivery, because another server may be delivering it.
@@ -86,8 +93,11 @@ final class Sightings {
         return misses == 0 && unseenMillis(now) < HELD_INTERVAL_MILLIS;
     }
 
-    /** Records a miss, and returns whether there are now enough to conclude that the message has left. */
-    boolean notFound(long now) {
+    /** Records a miss if a lookup was due, and returns whether there are enough to conclude that it has left. */
+    boolean confirmsDeparture(String name, long now) {
+        if (!needsLook(name, 0, now)) {
+            return false;
+        }
         present = false;
         lookedMillis = now;
         return ++misses >= (onlyBrowsed ? INHERITED_MISSES : MISSES);
