@@ -19,7 +19,9 @@ class DomainFilesTest {
         List<String> ofGroup = commands("domain/wildfly-host.cli", "domain/wildfly.cli").stream()
                 .map(line -> line.replaceAll("(/| --)(profile|server-groups)=shop", "")).toList();
 
-        assertThat(ofGroup).containsSubsequence(commands("production/postgresql.cli", "production/wildfly.cli"));
+        // The single server's last commands are for its node id, which a group sets in another way.
+        assertThat(ofGroup).containsSubsequence(commands("production/postgresql.cli", "production/wildfly.cli").stream()
+                .takeWhile(line -> !line.startsWith("set started=")).toList());
     }
 
     private static List<String> commands(String first, String second) throws IOException {

@@ -28,7 +28,7 @@ class InstallationTest {
 
         cell.replace("resources.xml", "XAEnabled='false'", "").migrate();
         assertThat(cell.written("wildfly.cli")).contains("recovery-username=", "recovery-password=",
-                "jboss.tx.node.id");
+                "name=node-identifier, value=\"${jboss.tx.node.id,generated.node.id}");
     }
 
     @Test
@@ -53,6 +53,18 @@ class InstallationTest {
                 .contains("create-jvm-options --target " + target + " -- " + option + "\n");
         assertThat(commands(cell.written(script), option)).contains("lp/ClaimsPort")
                 .doesNotContain("create-jvm-options");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"payara.sh, server-config", "payara-group.sh, shop-config"})
+    void theServerGetsANodeIdUnlessItHasOne(String script, String target) throws Exception {
+        TestCell cell = new TestCell(directory);
+        cell.migrate();
+        String withoutId = "asadmin() { case $* in get*xa-servername) false ;; *) echo \"$*\" ;; esac; }\n";
+
+        assertThat(commands(withoutId + cell.written(script), "")).contains("set configs.config." + target
+                + ".transaction-service.property.xa-servername=${com.sun.aas.hostName}${com.sun.aas.instanceRoot}\n");
+        assertThat(commands(cell.written(script), "")).contains("lp/ClaimsPort").doesNotContain("xa-servername");
     }
 
     /** Runs the script, and returns what it asks of a domain that has this JVM option. */

@@ -114,6 +114,15 @@ public final class AsadminCommands {
                 """.formatted(configuration, "-Dfish.payara.jts.RecoveryResynchTimeout=0");
     }
 
+    /** Returns the lines that give the server a node id of its own. It keeps one that it has, for its recovery. */
+    static String nodeId(String configuration) {
+        return """
+                if ! asadmin get configs.config.%1$s.%2$s > /dev/null 2>&1; then
+                  asadmin set configs.config.%1$s.%2$s='${com.sun.aas.hostName}${com.sun.aas.instanceRoot}'
+                fi
+                """.formatted(configuration, "transaction-service.property.xa-servername");
+    }
+
     /** Returns the lines that set the system properties. */
     static String systemProperties(ServerPlan plan) {
         return lines(plan.setup().runtime().propertiesOn(TargetServer.PAYARA).entrySet().stream()
@@ -132,6 +141,7 @@ public final class AsadminCommands {
                 + ". Before: asadmin deploy --name backstop backstop.rar\nset -e\n"
                 + configuration(plan).stream().map(one -> "asadmin set configs.config.server-config." + one + "\n")
                         .collect(Collectors.joining())
-                + jvmOption("server-config") + systemProperties(plan) + lines(of(plan).stream());
+                + nodeId("server-config") + jvmOption("server-config")
+                + systemProperties(plan) + lines(of(plan).stream());
     }
 }

@@ -44,7 +44,7 @@ final class PayaraGroupScript {
     static String of(ServerPlan plan) {
         return START + AsadminCommands.configuration(plan).stream()
                 .map(setting -> "asadmin set \"configs.config.$2." + setting + "\"\n").collect(Collectors.joining())
-                + AsadminCommands.jvmOption("\"$2\"")
+                + AsadminCommands.nodeId("\"$2\"") + AsadminCommands.jvmOption("\"$2\"")
                 + "export AS_ADMIN_TARGET=\"$2\"\n" + AsadminCommands.systemProperties(plan)
                 + "export AS_ADMIN_TARGET=\"$1\"\n"
                 + AsadminCommands.lines(AsadminCommands.of(plan).stream().flatMap(PayaraGroupScript::withReference))

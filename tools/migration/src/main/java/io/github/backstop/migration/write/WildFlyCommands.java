@@ -22,6 +22,17 @@ final class WildFlyCommands {
     private static final Map<TransactionLevel, String> ADAPTERS = Map.of(TransactionLevel.XA, ADAPTER,
             TransactionLevel.LOCAL, ADAPTER + "-local", TransactionLevel.NONE, ADAPTER + "-no-transaction");
 
+    /** Last, because WildFly applies no further change to its transactions before the restart. */
+    private static final String NODE_ID = """
+            # With WildFly's default node id, Backstop refuses two-phase commits. A new id applies from the next start.
+            set started=`/core-service=platform-mbean/type=runtime:read-attribute(name=start-time)`
+            set uptime=`/core-service=platform-mbean/type=runtime:read-attribute(name=uptime)`
+            if (result == "1") of /subsystem=transactions:read-attribute(name=node-identifier, resolve-expressions=true)
+            /system-property=generated.node.id:add(value=$started-$uptime)
+            /subsystem=transactions:write-attribute(name=node-identifier, value="${jboss.tx.node.id,generated.node.id}")
+            end-if
+            """;
+
     private final StringBuilder script = new StringBuilder();
     private final Set<String> objectNames = new HashSet<>();
 
@@ -39,8 +50,7 @@ final class WildFlyCommands {
         script.append("# Listener ports of ").append(Quoting.line(plan.server().path()))
                 .append(". Before: deploy ").append(plan.namespace().adapter())
                 .append(plan.namespace() == Namespace.JAVAX ? " --name=backstop.rar --runtime-name=backstop.rar" : "")
-                .append("\n# Start each server that shares a queue manager with its own -Djboss.tx.node.id=<name>.\n");
-        script.append("batch\n");
+                .append("\nbatch\n");
         serverSettings(plan.setup());
         List<TransactionLevel> levels = Stream.concat(Stream.of(TransactionLevel.XA),
                 plan.pools().stream().map(PoolPlan::transactions)).distinct().toList();
@@ -60,7 +70,7 @@ final class WildFlyCommands {
         ServerDataSources.of(plan, TargetServer.WILDFLY).stream()
                 .map(dataSource -> WildFlyDataSources.script(dataSource, dialect))
                 .forEach(script::append);
-        return script.toString();
+        return script.append(NODE_ID).toString();
     }
 
     private void serverSettings(ServerSetup setup) {
