@@ -56,7 +56,7 @@ class PlatformCheckTest {
     @CsvSource({"com.sun.aas.instanceRoot, ConnectorsRecoveryResourceHandler, no longer waits for the queue manager",
         "com.sun.aas.instanceRoot, spi.RecoveryResourceHandler, does not wait for PostgreSQL",
         "com.sun.aas.instanceRoot, ConnectorMessageBeanClient, can count as poison",
-        "com.sun.aas.instanceRoot, getAutomaticRecovery, nothing warns if automatic recovery is off",
+        "com.sun.aas.instanceRoot, getAutomaticRecovery, nothing refuses a commit that cannot be recovered",
         "jboss.server.data.dir, EJBComponentUnavailableException, be committed unseen",
         "com.sun.aas.instanceRoot, 'EjbInvocation, so a JPA flush', an outage can look like poison",
         "com.sun.aas.instanceRoot, getAllResourcesDescriptors, data source that an application defines",

@@ -40,6 +40,7 @@ final class PayaraMicro implements AutoCloseable {
         Files.writeString(directory.resolve("post.asadmin"), commands);
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-Xms1g", "-Xmx1g",
+                "-Dbackstop.recovery.acceptLoss=true", // the server and its data are thrown away
                 "-Dh2.bindAddress=127.0.0.1")); // Payara's own H2 databases would listen on every address
         command.addAll(List.of(System.getProperty("bench.server.jvm", "-XX:+UseG1GC").split(" ")));
         command.addAll(List.of("-jar", ARCHIVES.resolve("payara-micro.jar").toString(), "--nocluster",

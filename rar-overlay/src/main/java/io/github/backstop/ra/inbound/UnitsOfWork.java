@@ -6,6 +6,7 @@ import io.github.backstop.port.policy.RetryPolicy;
 import io.github.backstop.port.settings.PortSettings;
 import io.github.backstop.ra.log.AdapterMessage;
 import io.github.backstop.ra.mq.MqFailure;
+import io.github.backstop.ra.xa.RecoveryGuard;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -29,10 +30,13 @@ final class UnitsOfWork {
         this.wantsLocal = wantsLocal;
     }
 
-    /** Call it before the first delivery. Warns of each setting that cannot take effect. */
+    /** Call it before the first delivery. Warns of settings that cannot take effect, and may refuse the start. */
     void decide(boolean xa) {
         if (loop.type() instanceof TrialConsumer) {
             return;
+        }
+        if (!loop.factory.isLocal()) {
+            RecoveryGuard.SHARED.portStarts(loop.source().connections().settings(), this::thresholdOfRefusals);
         }
         String port = loop.source().port();
         int wanted = loop.wantedBatchSize();
@@ -46,6 +50,14 @@ final class UnitsOfWork {
             (xa ? obstacle() : Optional.of("the bean has no container transaction"))
                     .ifPresentOrElse(why -> InboundLog.NO_LOCAL_TRANSACTION.log(port, why), () -> local = true);
         }
+    }
+
+    /** A port that pauses puts a message back with a new count. A subscription's queue is not known yet. */
+    private int thresholdOfRefusals() {
+        if (loop.mode().pauses()) {
+            return 0;
+        }
+        return loop.source().destination() instanceof PortQueue ? threshold().orElse(0) : loop.mode().threshold();
     }
 
     private Optional<String> obstacle() {

@@ -1,11 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.overlay;
 
+import io.github.backstop.port.Delivery;
 import io.github.backstop.port.DeliveryTarget;
 import io.github.backstop.port.ListenerPort;
 import io.github.backstop.port.PortHealth;
 import io.github.backstop.port.internal.platform.PrivateName;
+import io.github.backstop.port.internal.recovery.RefusedPrepares;
 import io.github.backstop.ra.log.AdapterMessage;
+import io.github.backstop.ra.xa.RecoveryGuard;
 import jakarta.resource.ResourceException;
 import jakarta.resource.spi.UnavailableException;
 import jakarta.resource.spi.endpoint.MessageEndpoint;
@@ -14,6 +17,7 @@ import jakarta.transaction.Status;
 import jakarta.transaction.TransactionSynchronizationRegistry;
 import java.lang.reflect.Method;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Supplier;
 import javax.transaction.xa.XAResource;
 
@@ -29,6 +33,7 @@ public final class GatedEndpointFactory implements MessageEndpointFactory, Deliv
     private volatile boolean ownBranches;
     private volatile boolean receivesInside;
     private volatile boolean hidesApplicationExceptions;
+    private volatile String refusedCommit = "";
 
     /** @param port asked at each endpoint, as port and factory need each other */
     public GatedEndpointFactory(MessageEndpointFactory factory, Supplier<ListenerPort> port) {
@@ -153,6 +158,26 @@ public final class GatedEndpointFactory implements MessageEndpointFactory, Deliv
 
     TransactionSynchronizationRegistry registry() {
         return registry;
+    }
+
+    /** Stops the port if a prepare was refused during this thread's delivery. Returns whether that excuses it. */
+    boolean stopIfRefused(Delivery delivery) {
+        Optional<String> refusal = RefusedPrepares.onThisThread();
+        if (refusal.isEmpty()) {
+            return false;
+        }
+        RefusedPrepares.clear();
+        refusedCommit = refusal.get();
+        return delivery.setUpRefused(refusal.get() + "; until the fix, each restart of the server or of the "
+                + "application uses up one delivery of the message");
+    }
+
+    /** Refuses a start while the server would refuse this bean's commits again, at the cost of another backout. */
+    public void requireRecovery() {
+        if (!refusedCommit.isEmpty()) {
+            RecoveryGuard.SHARED.requireFixed(refusedCommit);
+            refusedCommit = "";
+        }
     }
 
     /** Where the port's problems are reported. */

@@ -80,16 +80,15 @@ public final class BranchCompleter {
         }
         if (adapters.isEmpty()) {
             status.register();
-            if (PayaraRecovery.isOff()) {
-                XaMessage.RECOVERY_OFF.log();
-            }
         }
         Optional<Path> directory = directoryOf(adapter);
         adapters.put(adapter, directory);
         directory.ifPresent(store::prefer);
         status.warnUnlessWritable();
         try {
-            offer(ConnectionSettings.of(adapter, null));
+            ConnectionSettings own = ConnectionSettings.of(adapter, null);
+            RecoveryGuard.SHARED.inherit(own);
+            offer(own);
         } catch (InvalidPropertyException e) {
             // the adapter reports it; ports and factories can have valid settings of their own
         }

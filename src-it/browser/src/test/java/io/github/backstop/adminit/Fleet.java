@@ -129,7 +129,7 @@ final class Fleet {
         String login = "-Dbackstop.login.";
         return new Program(home.resolve("server.log"), Map.of(), Program.JDK.resolve("bin/java"),
                 "-XX:TieredStopAtLevel=1", "-XX:MetaspaceSize=256m", "-Dh2.bindAddress=127.0.0.1",
-                "-Djava.io.tmpdir=" + home,
+                "-Djava.io.tmpdir=" + home, "-Dbackstop.recovery.acceptLoss=true", // its queues have BOTHRESH(1)
                 "-Dbackstop.journal.dataSource=jdbc/journal", "-Dbackstop.journal.serverName=" + name,
                 login + "oidc.issuer=" + keycloak.issuer(), login + "oidc.clientId=backstop",
                 login + "oidc.clientSecretFile=../secret", login + "rolesFile=../roles", login + "recheckSeconds=3",

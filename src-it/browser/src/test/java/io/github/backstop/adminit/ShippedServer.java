@@ -100,8 +100,8 @@ final class ShippedServer implements AutoCloseable {
         int offset = port - WILDFLY_HTTP;
         program = new Program(home.resolve("server.log"), environment, Stream.concat(Stream.of("bash",
                 WILDFLY.resolve("bin/standalone.sh"), "-c", "standalone-full.xml", "-Djboss.server.base.dir=" + base,
-                "-Djboss.socket.binding.port-offset=" + offset), options.stream().filter(one -> one.startsWith("-D")))
-                .toArray());
+                "-Djboss.tx.node.id=shop-" + port, "-Djboss.socket.binding.port-offset=" + offset),
+                options.stream().filter(one -> one.startsWith("-D"))).toArray());
         program.awaitReady("WFLYSRV0025");
         new Program(home.resolve("cli.log"), environment, "bash", WILDFLY.resolve("bin/jboss-cli.sh"), "--connect",
                 "--controller=127.0.0.1:" + (WILDFLY_MANAGEMENT + offset), "--timeout=120000",

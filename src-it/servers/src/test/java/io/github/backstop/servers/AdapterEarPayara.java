@@ -28,6 +28,7 @@ final class AdapterEarPayara implements AutoCloseable {
         process = payara.launch(shop.site(), home.resolve("bin/asadmin"), domain().getParent());
         run(shop.run("grep -E '^(set|create-jvm-options) ' setup/production/payara.asadmin") + """
                 set configs.config.server-config.jms-service.type=DISABLED
+                create-system-properties backstop.recovery.acceptLoss=true
                 multimode --file setup/micro/operator.asadmin
                 multimode --file setup/production/postgresql.asadmin
                 create-resource-adapter-config --property hostName=127.0.0.1:port=%1$d:queueManager=QM1%2$s \

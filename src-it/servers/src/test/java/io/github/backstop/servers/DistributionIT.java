@@ -150,10 +150,14 @@ class DistributionIT {
         Site home = Site.prepare("quick-start", "", mqPort, List.of()).with(edition);
         home.copy(WildFly.home(home).resolve("standalone"), "standalone");
         wildFly.addUser(home, "operator", PASSWORD, "backstop-operator");
-        try (ServerProcess server = wildFly.launch(home)) {
+        try (ServerProcess server = wildFly.launchAsItComes(home)) {
             wildFly.configure(site.with(edition), setup(edition, "wildfly.cli"));
             tryBothOutcomes(wildFly.httpPort());
+            assertThat(server.output()).contains("DEFAULT_NODE_ID");
         }
+        assertThat(home.directory().resolve("standalone/configuration/standalone-full.xml")).content()
+                .contains("node-identifier=\"${jboss.tx.node.id,generated.node.id}\"")
+                .containsPattern("\"generated.node.id\" value=\"\\d{13}-\\d{1,9}\"");
     }
 
     @ParameterizedTest

@@ -63,7 +63,8 @@ class OwnEarIT {
                     ./config-properties=hostName:add(value=127.0.0.1)
                     ./config-properties=port:add(value=%d)
                     ./connection-definitions=factory:add(jndi-name=java:/jms/backstop, \
-                    class-name=io.github.backstop.ra.outbound.BackstopManagedConnectionFactory)
+                    class-name=io.github.backstop.ra.outbound.BackstopManagedConnectionFactory, \
+                    recovery-username=orders, recovery-password=orders)
                     ./admin-objects=orders:add(jndi-name=java:/lp/orders, \
                     class-name=io.github.backstop.ra.BackstopListenerPort)
                     ./admin-objects=orders/config-properties=queueName:add(value=ORDERS)

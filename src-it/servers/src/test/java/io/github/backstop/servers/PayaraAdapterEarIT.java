@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(value = 20, unit = TimeUnit.MINUTES) // each step has a limit of its own
 class PayaraAdapterEarIT {
     /** By then, the second EAR's port is missing. */
-    private static final String CHECK = "check --accept ADAPTER_IN_EAR,NOT_DELIVERING";
+    private static final String CHECK = "check --accept ADAPTER_IN_EAR,RECOVERY_GUARD_OFF,NOT_DELIVERING";
     private static final HexFormat HEX = HexFormat.of();
 
     private Installation shop;
@@ -103,7 +103,8 @@ class PayaraAdapterEarIT {
 
     private void theCheckWarnsOfTheLayoutAndAcceptsTheApplicationsPool() throws Exception {
         ConsoleAccess.Result check = server.console().attempt("check");
-        assertThat(check.out()).contains("WARNING ADAPTER_IN_EAR", "billing#backstop", "refunds#backstop")
+        assertThat(check.out()).contains("ERROR ADAPTER_IN_EAR", "billing#backstop", "refunds#backstop")
+                .contains("WARNING RECOVERY_GUARD_OFF")
                 .doesNotContain("NO_RECOVERY_POOL", "ORPHANED_BRANCHES");
         assertThat(check.exitCode()).isOne();
     }

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class PayaraSpecificationsIT extends SpecificationsContract {
     private static final String COMMANDS = """
+            create-system-properties backstop.recovery.acceptLoss=true
             create-resource-adapter-config --property hostName=127.0.0.1:port=%d:stateDirectory=%s backstop
             deploy backstop.rar
             create-connector-connection-pool --raname backstop --connectiondefinition jakarta.jms.ConnectionFactory \

@@ -31,6 +31,7 @@ class PortProblemsIT {
         try (ServerProcess server = PayaraMicro.launch(site, site.guide("payara/first-port.asadmin", "micro.asadmin",
                 "automatic-recovery=true", "automatic-recovery=false",
                 "deploy orders.jar", """
+                create-system-properties backstop.recovery.acceptLoss=true
                 create-jdbc-connection-pool --datasourceclassname org.h2.jdbcx.JdbcDataSource \
                 --restype javax.sql.XADataSource bookings
                 set resources.jdbc-connection-pool.bookings.property.URL=jdbc:h2:mem:bookings

@@ -127,7 +127,7 @@ class ProductionPageIT {
         assertThat(Distribution.read(site, "setup/production/wildfly.cli")).contains(BINDING, "java:/jdbc/shop");
         useOwnBean(wildFlyDescriptors(site));
         wildFly.addUser(home, "operator", PASSWORD, "backstop-operator");
-        try (ServerProcess server = wildFly.launch(home, "-Djboss.tx.node.id=first")) {
+        try (ServerProcess server = wildFly.launch(home)) {
             wildFly.configure(site, site.directory().resolve("setup/production/postgresql.cli"));
             wildFly.configure(site, site.directory().resolve("setup/production/wildfly.cli"));
             assertThat(deliverAndPassTheCheck(wildFly.httpPort())).doesNotContain("ExampleDS", NOT_SCANNED);

@@ -10,6 +10,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 import javax.management.JMException;
 import javax.management.MBeanServerConnection;
 import javax.management.ObjectName;
@@ -58,6 +59,13 @@ final class ServerPorts implements AutoCloseable {
     /** The port, whether it is there or not. */
     ServerPort port(String name) {
         return new ServerPort(beans, name);
+    }
+
+    /** Returns the fixes that the check of this port and its server gives. */
+    List<String> fixes(String port) throws IOException, JMException {
+        String[][] findings = (String[][]) beans.invoke(
+                new ObjectName("io.github.backstop:type=Check,name=" + ObjectName.quote(port)), "check", null, null);
+        return Stream.of(findings).map(row -> row[row.length - 1]).toList();
     }
 
     /** Returns every port of the server. */

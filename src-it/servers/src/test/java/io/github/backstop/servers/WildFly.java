@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** A WildFly, configured by its command line interface. */
 final class WildFly implements Server {
@@ -30,6 +31,12 @@ final class WildFly implements Server {
 
     /** With what an earlier one has left in the directory, its transaction log too. @param options -Dname=value */
     ServerProcess launch(Site site, String... options) {
+        String nodeId = "-Djboss.tx.node.id=" + Integer.toHexString(site.directory().hashCode());
+        return launchAsItComes(site, Stream.concat(Stream.of(nodeId), Stream.of(options)).toArray(String[]::new));
+    }
+
+    /** Gives it no node id. */
+    ServerProcess launchAsItComes(Site site, String... options) {
         Path base = site.directory().resolve("standalone");
         if (!Files.isDirectory(base)) {
             site.copy(home(site).resolve("standalone"), "standalone");
@@ -69,6 +76,13 @@ final class WildFly implements Server {
         new Command(site.directory(), "add-user", "bash", home(site).resolve("bin/add-user.sh"), "-a", "-s", "-sc",
                 configuration, "-dc", configuration, "-u", name, "-p", password, "-g", group).run();
         WildFlyPasswords.rehash(configuration, name, password);
+    }
+
+    /** Runs a line that calls jboss-cli.sh. */
+    void runInShell(Site site, String line) {
+        new Command(site.directory(), "cli", "bash", "-ec", "jboss-cli.sh() { bash \"$0\" --controller=127.0.0.1:"
+                + (MANAGEMENT + offset) + " --timeout=" + CONNECT_MILLIS + " \"$@\"; }\n" + line,
+                home(site).resolve("bin/jboss-cli.sh")).run();
     }
 
     void configure(Site site, Path commands) {

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 class WildFlyCrashIT extends CrashContract {
 
     /** By default WildFly scans every two minutes, in two passes, and lets an undecided branch age for 20 s. */
-    private static final String[] PROMPT_RECOVERY = {"-DRecoveryEnvironmentBean.periodicRecoveryPeriod=1",
+    static final String[] PROMPT_RECOVERY = {"-DRecoveryEnvironmentBean.periodicRecoveryPeriod=1",
         "-DRecoveryEnvironmentBean.recoveryBackoffPeriod=1", "-DJTAEnvironmentBean.orphanSafetyInterval=1000"};
     private static final String LEAVE_ADAPTER = "\ncd /\n";
 

@@ -36,7 +36,7 @@ class WildFlySpecificationsIT extends SpecificationsContract {
 
     @Override
     int install(Path stateDirectory) {
-        server = wildFly.launch(site);
+        server = wildFly.launch(site, "-Dbackstop.recovery.acceptLoss=true"); // no factory has a recovery login
         run(COMMANDS.formatted(site.mqPort(), stateDirectory, "io.github.backstop.ra"));
         return wildFly.httpPort();
     }

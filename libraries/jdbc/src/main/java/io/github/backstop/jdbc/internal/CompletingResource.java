@@ -9,6 +9,7 @@ import static javax.transaction.xa.XAException.XAER_PROTO;
 
 import io.github.backstop.port.internal.database.PartialCommits;
 import java.sql.SQLException;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import javax.transaction.xa.XAException;
@@ -86,6 +87,12 @@ public final class CompletingResource implements XAResource {
     @Override
     public int prepare(Xid xid) throws XAException {
         BranchId branch = branch(xid);
+        Optional<XAException> refusal = DefinedDataSources.refusal(account);
+        if (refusal.isPresent()) {
+            LogMessage.NOT_PREPARED.log(database, branch, refusal.get().getMessage());
+            endRefused(xid, branch, refusal.get());
+            throw refusal.get();
+        }
         gate.preparing(branch);
         try {
             int vote = vote(xid, branch);

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.jdbc.internal;
 
-import io.github.backstop.port.internal.platform.PayaraDefinitions;
 import io.github.backstop.port.internal.platform.PoolDatabase;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -40,8 +39,7 @@ public final class TrialScans {
     private static TrialScan of(Account account) {
         Key key = new Key(PoolDatabase.comparable(account.database()), account.user());
         if (BY_USER.putIfAbsent(key, new TrialScan(System::nanoTime, TIME_LIMIT)) == null) {
-            PayaraDefinitions.unrecovered(key.database()).forEach(name -> LogMessage.NEVER_RECOVERED
-                    .log(account.database(), name, PayaraDefinitions.RISK, PayaraDefinitions.REMEDY));
+            DefinedDataSources.warn(account);
         }
         TrialScan scan = BY_USER.get(key);
         LATEST.put(key.database(), scan);

@@ -21,16 +21,20 @@ public class InvalidPropertyException extends IllegalArgumentException {
 
     /** @param allowed the valid values, to be read after "expected" */
     public InvalidPropertyException(String property, String value, String allowed) {
-        this(property, value, allowed, "is invalid; expected " + allowed, false);
+        this(property, value, allowed, verdict(property, value, "is invalid; expected " + allowed), false);
     }
 
-    private InvalidPropertyException(String property, String value, String allowed, String verdict,
+    private InvalidPropertyException(String property, String value, String allowed, String message,
                                      boolean needsRestart) {
-        super(property + "=" + masked(value) + " " + verdict);
+        super(message);
         this.property = property;
         this.value = masked(value);
         this.allowed = allowed;
         this.needsRestart = needsRestart;
+    }
+
+    private static String verdict(String property, String value, String verdict) {
+        return property + "=" + masked(value) + " " + verdict;
     }
 
     private static String masked(String value) {
@@ -39,13 +43,20 @@ public class InvalidPropertyException extends IllegalArgumentException {
 
     /** Refuses a value for a reason that is a clause of its own, such as "it requires userName". */
     public static InvalidPropertyException because(String property, String value, String reason) {
-        return new InvalidPropertyException(property, value, reason, "is invalid; " + reason, false);
+        return new InvalidPropertyException(property, value, reason, verdict(property, value, "is invalid; " + reason),
+                false);
     }
 
     /** Refuses a valid value for now, because it is read only when the application starts. */
     public static InvalidPropertyException untilRestart(String property, String value) {
         String remedy = "restart the application to apply it";
-        return new InvalidPropertyException(property, value, remedy, "is saved; " + remedy, true);
+        return new InvalidPropertyException(property, value, remedy, verdict(property, value, "is saved; " + remedy),
+                true);
+    }
+
+    /** @hidden Refuses a start for the server's set-up, although the property's value is valid. */
+    public static InvalidPropertyException onThisServer(String property, String value, String message) {
+        return new InvalidPropertyException(property, value, message, message, false);
     }
 
     boolean needsRestart() {

@@ -9,6 +9,7 @@ import io.github.backstop.ra.overlay.GatedEndpoint;
 import io.github.backstop.ra.requeue.PlacesCheck;
 import io.github.backstop.ra.requeue.Requeue;
 import io.github.backstop.ra.xa.BranchGuard;
+import io.github.backstop.ra.xa.RecoveryGuard;
 import jakarta.jms.Connection;
 import jakarta.jms.JMSException;
 import jakarta.resource.spi.endpoint.MessageEndpoint;
@@ -49,6 +50,8 @@ public final class OwnSide {
             } else {
                 requeue.connectedTo(own.queueManagerId());
                 activation.learn(own.origin().threshold(own.origin().rule(own.connections)));
+                RecoveryGuard.SHARED.portStarts(own.settings(),
+                        () -> activation.mode().pauses() ? 0 : activation.mode().threshold());
                 checkChannel();
                 read(occupied);
                 new PlacesCheck(own.connections, own.port, own.origin()).run(activation);

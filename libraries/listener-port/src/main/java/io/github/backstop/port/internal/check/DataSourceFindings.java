@@ -4,7 +4,6 @@ package io.github.backstop.port.internal.check;
 import io.github.backstop.port.internal.environment.ServerProperties;
 import io.github.backstop.port.internal.platform.JdbcPool;
 import io.github.backstop.port.internal.platform.JdbcPool.Enlistment;
-import io.github.backstop.port.internal.platform.PayaraDefinitions;
 import io.github.backstop.port.internal.platform.PoolDatabase;
 import io.github.backstop.port.internal.platform.Product;
 import java.util.ArrayList;
@@ -64,7 +63,7 @@ final class DataSourceFindings {
         String className = pool.className();
         boolean postgresql = className.equals(JdbcPool.BACKSTOP_POSTGRESQL);
         if (server == Product.PAYARA && pool.enlistment() == Enlistment.XA_WITHOUT_RECOVERY) {
-            return Optional.of(Rule.NEVER_RECOVERED.of(subject, PayaraDefinitions.RISK, PayaraDefinitions.REMEDY));
+            return Optional.of(RecoveryGaps.neverRecovered(pool));
         } else if (className.equals(JdbcPool.POSTGRESQL)) {
             return Optional.of(Rule.PLAIN_POSTGRESQL_XA.of(subject, "with PostgreSQL's own XA data source, a database "
                     + "stop during a commit can lose a row whose message is consumed", "name "

@@ -2,6 +2,8 @@
 package io.github.backstop.port.internal.check;
 
 import io.github.backstop.port.internal.platform.DomainMember;
+import io.github.backstop.port.internal.platform.JdbcPool;
+import io.github.backstop.port.internal.platform.PayaraAdapter;
 import io.github.backstop.port.internal.platform.Product;
 import io.github.backstop.port.internal.platform.RecoveryPool;
 import io.github.backstop.port.internal.platform.RecoveryPool.Reference;
@@ -9,8 +11,13 @@ import io.github.backstop.port.internal.platform.ServerSetup;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.Properties;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.UUID;
+import java.util.stream.Collectors;
 
 /** Words fixes for the server that was checked. In a domain, they name its configuration or the server itself. */
 record ServerCommands(ServerSetup setup) {
@@ -20,7 +27,7 @@ record ServerCommands(ServerSetup setup) {
     private static final int LONGEST_NODE_ID = 23;
 
     String enableRecovery() {
-        return payaraSetting("automatic-recovery=true");
+        return payaraBootSetting("automatic-recovery=true", "");
     }
 
     String addJvmOption(String option) {
@@ -43,7 +50,7 @@ record ServerCommands(ServerSetup setup) {
 
     String restart() {
         if (setup.server() == Product.WILDFLY) {
-            return cli(setup.member().map(ServerCommands::restartOf).orElse("shutdown --restart=true"));
+            return cli(restartOperation());
         }
         return setup.member().map(member -> "asadmin restart-instance " + word(member.name()))
                 .orElse("restart the server; on Payara Micro, set it in the --prebootcommandfile");
@@ -64,10 +71,63 @@ record ServerCommands(ServerSetup setup) {
         return String.join("; ", commands);
     }
 
-    String createRecoveryPool() {
-        return "create-connector-connection-pool with --transactionsupport XATransaction and the port's connection "
-                + "properties, and create-connector-resource for it, as in setup/payara.asadmin"
-                + (setup.member().isPresent() ? "; then " + createReference() + " with the resource's name" : "");
+    String createRecoveryPool(NeededPool needed) {
+        String pool = poolName(needed.queueManager());
+        List<String> commands = new ArrayList<>();
+        List<String> variables = new ArrayList<>();
+        Map<String, String> properties = new TreeMap<>(needed.properties());
+        for (String secret : new TreeSet<>(needed.secrets())) {
+            String name = (pool + "_" + secret).replaceAll("\\W", "_").toUpperCase(Locale.ROOT);
+            if (setup.micro()) {
+                variables.add(name);
+            } else {
+                commands.add("create-password-alias " + name);
+            }
+            properties.put(secret, (setup.micro() ? "${ENV=" : "${ALIAS=") + name + "}");
+        }
+        commands.add("create-connector-connection-pool --raname " + word(PayaraAdapter.name())
+                + " --connectiondefinition jakarta.jms.ConnectionFactory --transactionsupport XATransaction "
+                + "--steadypoolsize 0 " + propertyOption(properties) + pool);
+        commands.add("create-connector-resource " + setup.member().map(member -> "--target " + word(member.owner())
+                + " ").orElse("") + "--poolname " + pool + " jms/" + pool);
+        if (!setup.micro()) {
+            return "asadmin " + String.join("; asadmin ", commands);
+        }
+        return (variables.isEmpty() ? "" : "put the port's secrets into " + String.join(" and ", variables) + ", ")
+                + "restart it with these two lines in its --postbootcommandfile, after the adapter's deploy: "
+                + String.join("; ", commands);
+    }
+
+    private static String poolName(String resource) {
+        return ("recovery " + resource).strip().replaceAll("[^\\w.]+", "-");
+    }
+
+    /** Payara acts on colons, equals signs and quotes that have no backslash. */
+    private static String propertyOption(Map<String, String> properties) {
+        if (properties.isEmpty()) {
+            return "";
+        }
+        return "--property " + word(properties.entrySet().stream()
+                .map(one -> one.getKey() + "=" + one.getValue().replaceAll("[\\\\:=\"']", "\\\\$0"))
+                .collect(Collectors.joining(":"))) + " ";
+    }
+
+    /** Backstop does not read a definition's properties, because any of them may be a secret. */
+    static String createJdbcPool(JdbcPool defined) {
+        String pool = poolName(defined.name());
+        return "give the domain a pool with the definition's properties (on Payara Micro, in the "
+                + "--postbootcommandfile): asadmin create-jdbc-connection-pool --restype javax.sql.XADataSource "
+                + "--datasourceclassname " + word(defined.className()) + " --property NAME=VALUE:NAME=VALUE " + pool
+                + "; asadmin create-jdbc-resource --connectionpoolid " + pool + " jdbc/" + pool;
+    }
+
+    String setRecoveryLogin(ServerSetup.Factory factory) {
+        String at = profile() + factory.address();
+        return "if the queue manager checks passwords, give the server the variables MQ_RECOVERY_USER and "
+                + "MQ_RECOVERY_PASSWORD; then run " + cli(String.join(",",
+                at + ":write-attribute(name=recovery-username,value=\"${env.MQ_RECOVERY_USER:backstop}\")",
+                at + ":write-attribute(name=recovery-password,value=\"${env.MQ_RECOVERY_PASSWORD:none}\")",
+                at + ":undefine-attribute(name=no-recovery)", restartOperation()));
     }
 
     private String createReference() {
@@ -77,9 +137,10 @@ record ServerCommands(ServerSetup setup) {
     /** Returns how this server gets a node id that no other server has. */
     String setNodeId(Properties system) {
         if (setup.server() == Product.PAYARA) {
-            return payaraSetting("property.xa-servername=<a name of its own>; ") + restart();
+            return payaraBootSetting("property.xa-servername=${com.sun.aas.hostName}${com.sun.aas.instanceRoot}",
+                    setup.member().isPresent() ? "; " + restart() : "; asadmin restart-domain");
         } else if (setup.member().isEmpty()) {
-            return "start it with its own -D" + NODE_ID + "=<name>";
+            return setStandaloneNodeId(system);
         }
         DomainMember member = setup.member().get();
         String id = freeNodeId(member, system);
@@ -95,24 +156,53 @@ record ServerCommands(ServerSetup setup) {
                 + ":add(value=\"" + id + "\",boot-time=false)," + restartOf(member));
     }
 
+    private String setStandaloneNodeId(Properties system) {
+        String id = idOfPlace("", system);
+        if (system.getProperty(NODE_ID, "1").equals(setup.nodeId())) {
+            return "restart it, and always start it, with -D" + NODE_ID + "=" + id;
+        }
+        return cli("/subsystem=transactions:write-attribute(name=node-identifier,value=" + id + "),"
+                + restartOperation());
+    }
+
     private String freeNodeId(DomainMember member, Properties system) {
         String name = member.owner() + ":" + member.name();
         if (name.matches("[\\w.:-]{1," + LONGEST_NODE_ID + "}") && !name.equals(setup.nodeId())) {
             return name;
         }
+        return idOfPlace(name, system);
+    }
+
+    private static String idOfPlace(String name, Properties system) {
         String place = name + system.getProperty("jboss.qualified.host.name")
                 + system.getProperty("jboss.server.data.dir");
         return UUID.nameUUIDFromBytes(place.getBytes(StandardCharsets.UTF_8)).toString().substring(0, LONGEST_NODE_ID);
     }
 
     /** Returns what stands before the address of one of WildFly's subsystems. */
-    String profile() {
+    private String profile() {
         return setup.member().map(member -> "/profile=" + member.configuration()).orElse("");
     }
 
+    /** @param then what follows the command of asadmin, which Payara Micro does not have */
+    private String payaraBootSetting(String assignment, String then) {
+        if (setup.micro()) {
+            return "restart it with this line in its --prebootcommandfile: set " + transactionService() + assignment;
+        }
+        return payaraSetting(assignment) + then;
+    }
+
     private String payaraSetting(String assignment) {
-        return "asadmin set configs.config." + word(setup.member().map(DomainMember::configuration)
-                .orElse("server-config")) + ".transaction-service." + assignment;
+        return "asadmin set " + word(transactionService() + assignment);
+    }
+
+    private String transactionService() {
+        return "configs.config." + setup.member().map(DomainMember::configuration).orElse("server-config")
+                + ".transaction-service.";
+    }
+
+    private String restartOperation() {
+        return setup.member().map(ServerCommands::restartOf).orElse("shutdown --restart=true");
     }
 
     private static String restartOf(DomainMember member) {

@@ -34,7 +34,7 @@ final class LibertySetup {
         return new ServerSetup(Product.LIBERTY, timeout, timeout, true, List.of(), List.of(), "",
                 Optional.empty(), false,
                 having(all, "service.factoryPid", "com.ibm.ws.jdbc.dataSource").filter(LibertySetup::isDefined)
-                        .map(source -> dataSource(source, all)).toList(), RecoveryLimit.NONE);
+                        .map(source -> dataSource(source, all)).toList(), RecoveryLimit.NONE, false);
     }
 
     /** Liberty has an empty DefaultDataSource of its own, which leads nowhere until it is given a driver. */

@@ -5,7 +5,7 @@ import java.util.Optional;
 
 /** How Payara has deployed this copy of the adapter. Only the context that starts the adapter tells. */
 public final class PayaraAdapter {
-    private static volatile String name = "";
+    private static volatile String name = "backstop";
 
     private PayaraAdapter() { }
 
@@ -16,6 +16,11 @@ public final class PayaraAdapter {
         } catch (ReflectiveOperationException | RuntimeException e) {
             Product.PAYARA.warn("known bootstrap context (" + e + ")", Loss.ADAPTER_NAME);
         }
+    }
+
+    /** Returns the name by which a pool refers to it. */
+    public static String name() {
+        return name;
     }
 
     /** Returns its name, which is application#module, if it is inside an EAR. Empty on other servers. */

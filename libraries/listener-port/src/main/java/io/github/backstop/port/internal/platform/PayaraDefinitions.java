@@ -20,23 +20,26 @@ import javax.sql.XADataSource;
  */
 public final class PayaraDefinitions {
 
-    public static final String RISK = "an application defines it, and Payara does not recover such a data source, so "
-            + "a crash during a commit can leave a row uncommitted and locked although its message is consumed";
-    public static final String REMEDY = "define it with asadmin create-jdbc-connection-pool and create-jdbc-resource "
-            + "instead, or add such a pool and resource with the same class and properties";
     private static final List<PrivateName> PARTS = List.of(PrivateName.PAYARA_MODULES, PrivateName.PAYARA_EXTENSIONS,
             PrivateName.PAYARA_EJBS, PrivateName.PAYARA_INTERCEPTORS, PrivateName.PAYARA_MANAGED_BEANS);
 
     private PayaraDefinitions() { }
 
-    /** Returns the data sources for that database which will not be recovered. Empty on other servers. */
-    public static List<String> unrecovered(String database) {
+    /** Returns the data sources for that database and user which will not be recovered. Empty on other servers. */
+    public static List<JdbcPool> unrecovered(String database, String user) {
         try {
-            return PayaraSetup.dataSources().stream().filter(pool -> pool.enlistment() == Enlistment.XA_WITHOUT_RECOVERY
-                    && pool.database().name().equals(database)).map(JdbcPool::name).toList();
+            return unrecovered(PayaraSetup.dataSources(), database, user);
         } catch (ReflectiveOperationException | RuntimeException | LinkageError unknown) {
             return List.of(); // the check reports a Payara that cannot be read
         }
+    }
+
+    /** A branch does not tell its pool. So none counts if a pool of the domain may be the one, or recovers it. */
+    public static List<JdbcPool> unrecovered(List<JdbcPool> pools, String database, String user) {
+        List<JdbcPool> candidates = pools.stream()
+                .filter(pool -> pool.savesDecisions() && pool.database().name().equals(database))
+                .filter(pool -> pool.database().user().isEmpty() || pool.database().user().equals(user)).toList();
+        return candidates.stream().anyMatch(pool -> pool.enlistment() == Enlistment.XA) ? List.of() : candidates;
     }
 
     static List<JdbcPool> read() throws ReflectiveOperationException {

@@ -26,6 +26,7 @@ final class PayaraSetup {
     private static final String DOMAIN = "com.sun.enterprise.config.serverbeans.Domain";
     private static final String SERVER = "com.sun.enterprise.config.serverbeans.Server";
     private static final String MANAGER = "com.sun.enterprise.transaction.api.JavaEETransactionManager";
+    private static final String ENVIRONMENT = "org.glassfish.api.admin.ServerEnvironment";
     private static final String QUEUE_MANAGER = "queueManager";
 
     private PayaraSetup() { }
@@ -38,7 +39,8 @@ final class PayaraSetup {
                 Duration.ofSeconds(Long.parseLong(text(service(MANAGER), "EffectiveTimeout"))),
                 Duration.ofSeconds(Long.parseLong(text(transactions, "TimeoutInSeconds"))),
                 Boolean.parseBoolean(text(transactions, "AutomaticRecovery")), recoveryPools(server), List.of(),
-                nodeId(), member(server), false, dataSources(), PayaraResync.read().limit());
+                nodeId(), member(server), false, dataSources(), PayaraResync.read().limit(),
+                text(service(ENVIRONMENT), "RuntimeType").equals("MICRO"));
     }
 
     /** An application's data source is recovered only through a pool of the domain that has the same settings. */

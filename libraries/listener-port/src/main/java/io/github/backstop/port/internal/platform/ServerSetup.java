@@ -18,13 +18,18 @@ import javax.management.JMException;
  * @param nodeId             the name that it gives its transaction branches; empty on Liberty
  * @param member             empty for a server that stands alone
  * @param reloadRequired     WildFly: whether it has saved changes that it has not applied
+ * @param micro              whether it is Payara Micro, which has no asadmin
  */
 public record ServerSetup(Product server, Duration transactionTimeout, Duration savedTimeout, boolean recovers,
         List<RecoveryPool> recoveryPools, List<Factory> unrecovered, String nodeId, Optional<DomainMember> member,
-        boolean reloadRequired, List<JdbcPool> dataSources, RecoveryLimit recoveryLimit) {
+        boolean reloadRequired, List<JdbcPool> dataSources, RecoveryLimit recoveryLimit, boolean micro) {
 
-    /** @param address of its connection definition, within a profile */
-    public record Factory(String jndiName, String address) { }
+    /**
+     * @param address      of its connection definition, within a profile
+     * @param queueManager empty if neither it nor its adapter names one
+     * @param covered      whether another definition, which WildFly recovers, names the same queue manager
+     */
+    public record Factory(String jndiName, String address, String queueManager, boolean covered) { }
 
     /**
      * Returns empty on a server that Backstop does not know.

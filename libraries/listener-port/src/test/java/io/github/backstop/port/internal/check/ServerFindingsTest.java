@@ -14,8 +14,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -34,7 +36,7 @@ class ServerFindingsTest {
         ServerSetup payara = payara(Duration.ZERO, Duration.ZERO, false, Optional.empty());
 
         assertThat(rules(ServerFindings.of(payara))).containsExactly("CRASH_RECOVERY_OFF", "TRANSACTION_TIMEOUT");
-        assertThat(ServerFindings.recoveryPool(payara, "QM1")).map(Finding::rule).contains("NO_RECOVERY_POOL");
+        assertThat(pool(payara, "QM1")).map(Finding::rule).contains("NO_RECOVERY_POOL");
     }
 
     @ParameterizedTest
@@ -46,7 +48,7 @@ class ServerFindingsTest {
         "OPTION_MISSING, false, false, CRASH_RECOVERY_OFF, automatic-recovery=true"})
     void recoveryMustHaveNoTimeLimit(RecoveryLimit limit, boolean inDomain, boolean recovers, String rule, String fix) {
         List<Finding> found = ServerFindings.of(new ServerSetup(Product.PAYARA, LIMIT, LIMIT, recovers, List.of(),
-                List.of(), "", INSTANCE.filter(member -> inDomain), false, List.of(), limit));
+                List.of(), "", INSTANCE.filter(member -> inDomain), false, List.of(), limit, false));
 
         assertThat(rules(found)).containsExactly(rule);
         assertThat(found.get(0).severity()).isEqualTo(Finding.Severity.ERROR);
@@ -54,11 +56,27 @@ class ServerFindingsTest {
     }
 
     @Test
-    void anAdapterInsideAnEarMattersOnlyWithRecovery() {
-        assertThat(ServerFindings.adapterInEar(payara(LIMIT, LIMIT, true, INSTANCE), "port A", "shop#backstop"))
-                .map(Finding::severity).contains(Finding.Severity.WARNING);
-        assertThat(ServerFindings.adapterInEar(payara(LIMIT, LIMIT, false, INSTANCE), "port A", "shop#backstop"))
-                .isEmpty();
+    void anAdapterInsideAnEarIsAnError() {
+        assertThat(RecoveryGaps.adapterInEar("port A", "shop#backstop").severity()).isEqualTo(Finding.Severity.ERROR);
+    }
+
+    @Test
+    void anInstanceGetsItsOwnReferenceToANewPool() {
+        assertThat(pool(payara(LIMIT, LIMIT, true, INSTANCE), "QM/1").orElseThrow().remedy())
+                .endsWith("asadmin create-connector-resource --target i1 --poolname recovery-QM-1 jms/recovery-QM-1");
+    }
+
+    @Test
+    void aStandaloneWildFlyIsGivenAnIdOfItsHostAndDirectory() {
+        ServerCommands commands = new ServerCommands(wildFly("1", Optional.empty()));
+        Properties system = new Properties();
+        system.setProperty("jboss.server.data.dir", "/srv/one");
+        String first = commands.setNodeId(system);
+        system.setProperty("jboss.server.data.dir", "/srv/two");
+
+        assertThat(commands.setNodeId(system)).matches(".* -Djboss.tx.node.id=[-0-9a-f]{23}").isNotEqualTo(first);
+        system.setProperty("jboss.tx.node.id", "ignored");
+        assertThat(commands.setNodeId(system)).contains(":write-attribute(name=node-identifier,value=");
     }
 
     @Test
@@ -67,8 +85,8 @@ class ServerFindingsTest {
                 new RecoveryPool("QM1", "jms/backstop", true, Reference.ENABLED));
 
         assertThat(rules(ServerFindings.of(payara))).isEmpty();
-        assertThat(ServerFindings.recoveryPool(payara, "QM1")).isEmpty();
-        assertThat(ServerFindings.recoveryPool(payara, "QM2")).isPresent();
+        assertThat(pool(payara, "QM1")).isEmpty();
+        assertThat(pool(payara, "QM2")).isPresent();
         assertThat(ServerFindings.of(payara)).filteredOn(found -> found.severity() == Finding.Severity.UNCHECKED)
                 .map(Finding::remedy).anySatisfy(remedy -> assertThat(remedy)
                         .contains("ping-connection-pool", "disable-distributed-transaction-logging"));
@@ -79,7 +97,7 @@ class ServerFindingsTest {
         ServerSetup wildFly = wildFly("1", Optional.empty());
 
         assertThat(rules(ServerFindings.of(wildFly))).containsExactly("DEFAULT_NODE_ID", "NO_RECOVERY_LOGIN");
-        assertThat(ServerFindings.recoveryPool(wildFly, "QM1")).isEmpty();
+        assertThat(pool(wildFly, "QM1")).isEmpty();
     }
 
     @ParameterizedTest
@@ -109,7 +127,7 @@ class ServerFindingsTest {
     void aPoolThatOnlyTheDomainHasRecoversNothing(String name, boolean enabled, Reference reference, String fix) {
         ServerSetup instance = payara(LIMIT, LIMIT, true, INSTANCE, new RecoveryPool("QM1", name, enabled, reference));
 
-        assertThat(ServerFindings.recoveryPool(instance, "QM1")).map(Finding::remedy).contains(fix);
+        assertThat(pool(instance, "QM1")).map(Finding::remedy).contains(fix);
     }
 
     @ParameterizedTest
@@ -146,7 +164,7 @@ class ServerFindingsTest {
 
         assertThat(ServerFindings.storage(Files.createFile(directory.resolve("file")).resolve("state"), micro))
                 .filteredOn(finding -> finding.rule().equals("STATE_NOT_KEPT")).extracting(Finding::remedy)
-                .containsExactly("start it with the same --rootdir each time",
+                .containsExactly("always start it with --rootdir micro, and keep that directory",
                         "make it writable, or set stateDirectory");
     }
 
@@ -156,21 +174,25 @@ class ServerFindingsTest {
         assertThat(ServerFindings.full("state", free, total).isPresent()).isEqualTo(full);
     }
 
+    private static Optional<Finding> pool(ServerSetup setup, String queueManager) {
+        return RecoveryGaps.recoveryPool(setup, new NeededPool(queueManager, Map.of(), Set.of()));
+    }
+
     private static ServerSetup liberty() {
         return new ServerSetup(Product.LIBERTY, LIMIT, LIMIT, true, List.of(), List.of(), "", Optional.empty(), false,
-                List.of(), RecoveryLimit.NONE);
+                List.of(), RecoveryLimit.NONE, false);
     }
 
     private static ServerSetup payara(Duration inForce, Duration saved, boolean recovers, Optional<DomainMember> member,
             RecoveryPool... pools) {
         return new ServerSetup(Product.PAYARA, inForce, saved, recovers, List.of(pools), List.of(), "", member, false,
-                List.of(), RecoveryLimit.NONE);
+                List.of(), RecoveryLimit.NONE, false);
     }
 
     private static ServerSetup wildFly(String nodeId, Optional<DomainMember> member) {
         return new ServerSetup(Product.WILDFLY, LIMIT, LIMIT, true, List.of(),
-                List.of(new ServerSetup.Factory("java:/jms/orders", "/subsystem=resource-adapters")), nodeId, member,
-                false, List.of(), RecoveryLimit.NONE);
+                List.of(new ServerSetup.Factory("java:/jms/orders", "/subsystem=resource-adapters", "QM1", false)),
+                nodeId, member, false, List.of(), RecoveryLimit.NONE, false);
     }
 
     private static List<String> rules(List<Finding> found) {
