@@ -36,6 +36,8 @@ final class ServerProcess {
                 .toString()));
         command.addAll(ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
                 .filter(argument -> argument.startsWith("--") || argument.startsWith("-X")).toList());
+        // The input queue manager has no pool, because CrashServer gives recovery its resource.
+        command.add("-Dbackstop.recovery.acceptLoss=true");
         command.addAll(List.of("-cp", System.getProperty("surefire.test.class.path",
                 System.getProperty("java.class.path")), "-Djava.io.tmpdir=" + directory, "-Djava.util.logging.config.file="
                 + System.getProperty("java.util.logging.config.file"), CrashServer.class.getName(),
