@@ -13,6 +13,7 @@ import io.github.backstop.port.internal.status.Condition;
 import io.github.backstop.port.internal.status.FailingMessages;
 import io.github.backstop.port.internal.status.PortStatus;
 import io.github.backstop.port.internal.status.StatusDetails;
+import io.github.backstop.port.policy.FailureCause;
 import io.github.backstop.port.state.PortState;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
@@ -44,6 +45,8 @@ public final class PortHealth {
     private final AtomicReference<String> queuedWork = new AtomicReference<>();
 
     private volatile Supplier<String> lockedMessages = () -> "";
+    /** Empty unless a fault of Backstop has stopped the port. */
+    private volatile String ownFault = "";
     // guarded by the port's lock; one timer serves all deliveries, and an idle port has none
     private PortScheduler.Timer timer;
 
@@ -147,7 +150,8 @@ public final class PortHealth {
     private String problem(List<AwaitedResource> waits) {
         return guarded.read(() -> Stream.of(waits.stream().map(AwaitedResource::description), obstacles().stream(),
                 hung().map(this::describe),
-                Stream.of(saved.problem(), lockedMessages.get(), waits.isEmpty() ? awaitedRecovery() : ""),
+                Stream.of(ownFault, saved.problem(), lockedMessages.get(),
+                        waits.isEmpty() ? awaitedRecovery() : ""),
                 Stream.ofNullable(queuedWork.get()), Stream.of(guarded.deliveries.record.putBacks().problem()))
                 .flatMap(problems -> problems).filter(text -> !text.isEmpty()).collect(Collectors.joining("; ")));
     }
@@ -155,6 +159,20 @@ public final class PortHealth {
     /** Adds the messages that abandoned transactions hold to the port's problems. The text is empty without any. */
     public void watchLockedMessages(Supplier<String> description) {
         lockedMessages = description;
+    }
+
+    /**
+     * Backstop has thrown before the bean got the message, which has gone back. The port stops, because every further
+     * attempt would use up a delivery of a message that may be good. It is a problem until the port has started again.
+     */
+    public void failedBeforeBean(Delivery delivery, String messageId, Throwable thrown) {
+        FailureCause cause = FailureCause.of(thrown); // its text could quote the message
+        String problem = "Backstop failed before the bean got message " + messageId + ", which stays on its queue: "
+                + cause.exceptionClass() + " at " + cause.stackTop() + "; report this fault";
+        if (delivery.activation.isCurrent()) {
+            delivery.activation.consumerFailed(problem);
+            ownFault = problem;
+        }
     }
 
     /** The server has given the port's work no thread for that long. It is a problem until {@link #workRuns}. */
@@ -277,6 +295,9 @@ public final class PortHealth {
     void stateChanged() {
         guarded.lock();
         try {
+            if (isStarted()) {
+                ownFault = "";
+            }
             scheduleCheck();
         } finally {
             guarded.unlock();

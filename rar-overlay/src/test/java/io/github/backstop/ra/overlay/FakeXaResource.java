@@ -8,9 +8,14 @@ import javax.transaction.xa.Xid;
 /** A provider's resource that can be told to fail. */
 final class FakeXaResource implements XAResource {
     private int starts;
+    private int commits;
     private int commitError;
     private int rollbackError;
     private boolean broken;
+
+    int commits() {
+        return commits;
+    }
 
     int starts() {
         return starts;
@@ -36,6 +41,7 @@ final class FakeXaResource implements XAResource {
 
     @Override
     public void commit(Xid xid, boolean onePhase) throws XAException {
+        commits++;
         if (commitError != 0) {
             throw new XAException(commitError);
         }

@@ -29,6 +29,7 @@ import jakarta.jms.MessageListener;
 import jakarta.resource.ResourceException;
 import jakarta.resource.spi.UnavailableException;
 import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.List;
 import javax.transaction.xa.XAException;
@@ -113,6 +114,42 @@ class ObservedEndpointTest {
         assertThat(port.snapshot()).extracting(PortSnapshot::committed, PortSnapshot::rolledBack)
                 .containsExactly(1L, 3L);
         assertThat(factory.isOpen()).isFalse();
+    }
+
+    @Test
+    void aFaultBeforeTheBeanCommitsNothingAndStopsThePortWithOneError() throws Exception {
+        factory.requeueWith((BackoutRequeue) Proxy.newProxyInstance(getClass().getClassLoader(),
+                new Class<?>[] {BackoutRequeue.class}, (self, method, arguments) -> {
+                    throw new ArithmeticException("a fault of the port");
+                }));
+        try (AdapterLog log = new AdapterLog("io.github.backstop.port")) {
+            catchThrowable(() -> deliver(FakeMessages.text("ID:1", 1)));
+
+            assertThat(port.state().stoppedBy()).isEqualTo(StoppedBy.CONSUMER_FAILED);
+            assertThat(log.lines()).filteredOn(line -> line.matches("BSTP[0-9]+[WE].*")).singleElement().asString()
+                    .contains("ArithmeticException");
+        }
+        assertThat(port.health().problem()).contains("before the bean got message ID:1", "ArithmeticException");
+        assertThat(bean.seen()).isEmpty();
+        assertThat(resource.commits()).isZero();
+        assertThat(port.snapshot().lastFailure()).as("the message is not to blame").isEmpty();
+
+        factory.requeueWith(BackoutRequeue.NONE);
+        port.start().join();
+        deliver(FakeMessages.text("ID:1", 2));
+        assertThat(port.health().problem()).isEmpty();
+        assertThat(port.snapshot().committed()).isOne();
+    }
+
+    @Test
+    void aMessageWithoutAnIdIsNamedAndCounted() throws Exception {
+        handler = (message, transaction) -> transaction.setRollbackOnly();
+        for (int count = 1; count <= 3; count++) {
+            deliver(FakeMessages.text(null, count));
+        }
+
+        assertThat(port.state().stoppedBy()).isEqualTo(StoppedBy.POISON);
+        assertThat(port.state().reason()).contains("NO-ID");
     }
 
     @Test

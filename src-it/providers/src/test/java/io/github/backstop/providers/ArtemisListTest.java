@@ -10,9 +10,12 @@ import jakarta.jms.JMSException;
 import jakarta.jms.Message;
 import jakarta.jms.MessageProducer;
 import jakarta.jms.Session;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** What a list or a search of the backout queue costs. */
 @Tag("providers")
@@ -43,6 +46,23 @@ class ArtemisListTest extends ArtemisSite {
 
         assertThat(search("ORDERS", "order-999;")).hasSize(1);
         assertThat(broker.browsers).hasValue(1);
+    }
+
+    @Test
+    void aSearchFindsNothingThatIsMasked(@TempDir Path directory) throws Exception {
+        Sample.jms("payment", "", (session, producer) -> session.createTextMessage("Adams, 4111111111111111"))
+                .sendTo(broker, BACKOUT);
+        deployStopped("ORDERS", FAILS);
+        assertThat(search("ORDERS", "4111111111111111")).hasSize(1);
+
+        Path rules = Files.writeString(directory.resolve("privacy.txt"), "mask card-numbers\n");
+        System.setProperty("backstop.privacy.file", rules.toString());
+        try {
+            assertThat(search("ORDERS", "4111111111111111")).isEmpty();
+            assertThat(search("ORDERS", "Adams")).hasSize(1);
+        } finally {
+            System.clearProperty("backstop.privacy.file");
+        }
     }
 
     @Test

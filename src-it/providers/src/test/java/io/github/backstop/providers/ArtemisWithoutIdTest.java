@@ -15,13 +15,11 @@ import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Artemis gives no JMSMessageID to a message of a STOMP client, or of a sender that wants none. */
-@Tag("providers")
 class ArtemisWithoutIdTest extends ArtemisSite {
     private final List<String> calls = new CopyOnWriteArrayList<>();
 
