@@ -1,0 +1,75 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.ra.inbound;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.github.backstop.port.management.ListenerPortMXBean;
+import io.github.backstop.ra.outbound.BackstopManagedConnectionFactory;
+import io.github.backstop.ra.server.TestBean;
+import jakarta.jms.ConnectionFactory;
+import jakarta.jms.JMSContext;
+import jakarta.jms.JMSException;
+import jakarta.jms.Message;
+import jakarta.resource.ResourceException;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A bean replies on a transacted session that it keeps, and that does not join the delivery's transaction. */
+@Tag("client")
+class TransactedReplyTest {
+    private final Site site = new Site(ReplyingSite.QUEUES);
+    private JMSContext kept;
+
+    @BeforeEach
+    void connect() throws ResourceException {
+        BackstopManagedConnectionFactory managed = new BackstopManagedConnectionFactory();
+        managed.setResourceAdapter(site.adapter());
+        kept = ((ConnectionFactory) managed.createConnectionFactory()).createContext(JMSContext.SESSION_TRANSACTED);
+    }
+
+    @AfterEach
+    void close() {
+        try (site) {
+            kept.close();
+        }
+    }
+
+    private void reply(Message request) throws JMSException {
+        kept.createProducer().send(kept.createQueue("OUT"), request.getBody(String.class));
+    }
+
+    private ListenerPortMXBean start(boolean containerTransaction, TestBean.Handler handler) throws ResourceException {
+        return site.start("port", containerTransaction ? TestBean.transacted("bean", handler)
+                : TestBean.withoutTransaction("bean", handler), spec -> { });
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aBeanThatCommitsRepliesOnce(boolean containerTransaction) throws Exception {
+        ListenerPortMXBean port = start(containerTransaction, (request, transaction) -> {
+            reply(request);
+            kept.commit();
+        });
+        site.send("first", "second");
+
+        await().until(() -> port.getCommitted() == 2);
+        assertThat(site.bodies("OUT")).containsExactly("first", "second");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aBeanThatNeverCommitsKeepsItsRequestAndThePortSaysWhy(boolean containerTransaction) throws Exception {
+        ListenerPortMXBean port = start(containerTransaction, (request, transaction) -> reply(request));
+        site.send("order");
+
+        await().until(() -> port.getState().equals("STOPPED") || port.getCommitted() > 0);
+        assertThat(port.getCommitted()).isZero();
+        assertThat(port.getLastFailure()).contains("never committed");
+        await().untilAsserted(() -> assertThat(site.bodies("Q1")).containsExactly("order"));
+        assertThat(site.depth("OUT")).as("also uncommitted replies").isZero();
+    }
+}
