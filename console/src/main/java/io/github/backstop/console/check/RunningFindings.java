@@ -43,7 +43,8 @@ final class RunningFindings {
 
     private static Rule rule(PortCondition condition) {
         return switch (condition.kind()) {
-            case PAUSED, RETRYING -> Rule.PAUSED;
+            case PAUSED -> Rule.PAUSED;
+            case RETRYING -> Rule.RETRYING;
             case FAILING -> Rule.MESSAGES_FAIL;
             default -> condition.status().stoppedBy() == Stopper.CONFIGURATION ? Rule.REFUSED : Rule.NOT_DELIVERING;
         };

@@ -107,7 +107,26 @@ class CheckTest extends Incident {
         sender.put("ORDERS", Sender.text("hopeless"));
         await().until(() -> port.getRolledBack() > 1);
 
-        await().untilAsserted(() -> assertThat(check().text()).contains("its condition is Retrying", "Passed:"));
+        await().untilAsserted(() -> assertThat(check().text())
+                .contains("NOTE RETRYING", "its condition is Retrying", "Passed:"));
+    }
+
+    @Test
+    void aPortThatHasWorkedFailsWhileItIsPaused() throws Exception {
+        fixed = true;
+        ListenerPortMXBean port = productionPort(spec -> {
+            spec.setKeepOrder("false");
+            spec.setOutageExceptions("java.lang.IllegalStateException");
+        });
+        sender.put("ORDERS", Sender.text("good"));
+        await().until(() -> port.getCommitted() == 1);
+        await().until(() -> check().passed());
+
+        fixed = false;
+        sender.put("ORDERS", 10, i -> Sender.text("order " + i));
+
+        CheckReport paused = await().until(this::check, report -> report.text().contains("its condition is Paused"));
+        assertThat(paused.text()).contains("WARNING PAUSED", "Failed: 0 errors and 1 warning");
     }
 
     @Test
