@@ -44,7 +44,14 @@ document.addEventListener("change", ({ target }) => {
   showSelection();
 });
 document.addEventListener("regionchange", showSelection);
-window.addEventListener("pageshow", showSelection);
+window.addEventListener("pageshow", ({ persisted }) => {
+  // After Back, a list from the browser's cache would still show and tick the messages that have been deleted.
+  if (persisted && document.getElementById("select-all")) {
+    selectAll(false);
+    location.reload();
+  }
+  showSelection();
+});
 document.getElementById("dismiss").addEventListener("click", dismissToast);
 
 localizeTimes(document);

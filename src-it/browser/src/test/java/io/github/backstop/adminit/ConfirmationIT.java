@@ -58,6 +58,8 @@ class ConfirmationIT {
     @Test
     void afterADeleteBackShowsNoTickOnTheRowsThatMovedUp() {
         List<String> orders = openList("CRATES", 10);
+        // A lock keeps the page out of the browser's cache, so that Back loads it again and restores its form.
+        browser.run("navigator.locks.request('list', () => new Promise(() => {}))");
         tick(2, 4);
         browser.click("[value=delete]");
         browser.awaitText("#ports, #queues", "LP.CRATES", "CRATES.BOQ");
@@ -86,7 +88,7 @@ class ConfirmationIT {
         browser.click("[data-back]");
 
         browser.awaitCount(ROWS, 9);
-        assertThat(ticked()).isSubsetOf(orders.get(1));
+        assertThat(ticked()).isEmpty();
 
         browser.visit(installation.url("failures?port=LP.PALLETS"));
         browser.click(".groups .danger");
@@ -113,7 +115,7 @@ class ConfirmationIT {
         browser.back();
 
         browser.awaitText(ROWS + ":first-child", "LP.PARCELS");
-        assertThat(browser.texts(ROWS + ":has(:checked) th")).isSubsetOf("LP.CRATES");
+        assertThat(browser.texts(ROWS + ":has(:checked) th")).isEmpty();
     }
 
     private static List<String> openList(String queue, int size) {
