@@ -127,6 +127,7 @@ abstract class RecoveryGuardContract {
         String reason = awaitRefusal(port);
         assertThat(reason).contains("was rolled back", "each restart of the server", "uses up one delivery");
         assertThat(port.number("RolledBack")).isZero();
+        server.awaitOutput("BSTP0046E port " + queue + ": stopped, as the server cannot recover");
 
         port.start();
 
