@@ -3,7 +3,7 @@ package io.github.backstop.port;
 
 import io.github.backstop.port.event.PortMessage;
 import io.github.backstop.port.internal.privacy.Sentence;
-import io.github.backstop.port.internal.recovery.RefusedPrepares;
+import io.github.backstop.port.internal.status.StopWording;
 import io.github.backstop.port.policy.FailedDelivery;
 import io.github.backstop.port.policy.FailureCause;
 import io.github.backstop.port.settings.PortProperties;
@@ -110,7 +110,7 @@ record EventText(PortMessage message, String line) {
             case CONSUMER_FAILED -> text(port, PortMessage.CONSUMER_FAILED, reason, jmx);
             case MEMBER -> stop(port, nonDurable, PortMessage.STOPPED_BY_MEMBER, reason, jmx);
             case BEAN -> text(port, PortMessage.STOPPED_BY_BEAN, reason, jmx);
-            case CONFIGURATION -> text(port, reason.startsWith(RefusedPrepares.OPENING) ? PortMessage.CANNOT_RECOVER
+            case CONFIGURATION -> text(port, StopWording.cannotRecover(reason) ? PortMessage.CANNOT_RECOVER
                     : PortMessage.CONFIGURATION_REFUSED, reason, jmx);
             case CLOSED -> text(port, PortMessage.CLOSED, reason);
         };

@@ -5,7 +5,7 @@ import io.github.backstop.port.event.PortLog;
 import io.github.backstop.port.event.PortMessage;
 import io.github.backstop.port.internal.environment.ServerProperties;
 import io.github.backstop.port.internal.fleet.FormerNames;
-import io.github.backstop.port.internal.status.FleetStopWording;
+import io.github.backstop.port.internal.status.StopWording;
 import io.github.backstop.port.retention.LeftState;
 import io.github.backstop.port.retention.StateMemory;
 import io.github.backstop.port.settings.InitialState;
@@ -58,7 +58,7 @@ final class FirstStart {
         String operator = stoppedInDatabaseBy.isEmpty()
                 ? FormerNames.stoppedBy(guarded.identity, FirstStart::stoppedEverywhereBy) : stoppedInDatabaseBy;
         if (!operator.isEmpty()) {
-            return new LeftState(StoppedBy.OPERATOR, guarded.now(), FleetStopWording.reason(operator), true);
+            return new LeftState(StoppedBy.OPERATOR, guarded.now(), StopWording.ofAllServers(operator), true);
         }
         LeftState started = new LeftState(null, guarded.now(), "");
         Optional<LeftState> kept = settings.stateRetention() == StateRetention.NONE ? Optional.empty()

@@ -2,7 +2,7 @@
 package io.github.backstop.port;
 
 import io.github.backstop.port.internal.privacy.Sentence;
-import io.github.backstop.port.internal.status.FleetStopWording;
+import io.github.backstop.port.internal.status.StopWording;
 import io.github.backstop.port.state.PortState;
 import io.github.backstop.port.state.StoppedBy;
 import java.util.concurrent.CompletableFuture;
@@ -36,7 +36,7 @@ record OperatorStops(ListenerPort port, GuardedState guarded, Consumer consumer)
         if (guarded.state().stoppedBy() != StoppedBy.OPERATOR || consumer.isStartUnderWay()) {
             guarded.stoppedByFleet = true;
         }
-        return port.stop(StoppedBy.OPERATOR, FleetStopWording.reason(operator));
+        return port.stop(StoppedBy.OPERATOR, StopWording.ofAllServers(operator));
     }
 
     /** Only then is it known whether the earlier stop would end by itself. A start that was faster wins. */

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.github.backstop.port.internal.check.Finding;
+import io.github.backstop.port.internal.check.RefusedPrepares;
 import io.github.backstop.port.internal.environment.ServerProperties;
 import io.github.backstop.port.internal.platform.JdbcPool;
 import io.github.backstop.port.internal.platform.JdbcPool.Enlistment;
@@ -14,7 +15,7 @@ import io.github.backstop.port.internal.platform.RecoveryLimit;
 import io.github.backstop.port.internal.platform.RecoveryPool;
 import io.github.backstop.port.internal.platform.ServerSetup;
 import io.github.backstop.port.internal.platform.ServerSetup.Factory;
-import io.github.backstop.port.internal.recovery.RefusedPrepares;
+import io.github.backstop.port.internal.status.StopWording;
 import io.github.backstop.port.settings.InvalidPropertyException;
 import io.github.backstop.ra.config.ConnectionSettings;
 import java.time.Duration;
@@ -126,7 +127,7 @@ class RecoveryGuardTest {
         assertThatCode(() -> guard.portStarts(QM1, () -> 0)).doesNotThrowAnyException();
         assertThatCode(() -> guard.portStarts(QM1, () -> 2)).doesNotThrowAnyException();
         assertThatThrownBy(() -> guard.portStarts(QM1, () -> 1)).isInstanceOf(InvalidPropertyException.class)
-                .hasMessageStartingWith(RefusedPrepares.OPENING)
+                .hasMessageStartingWith(StopWording.CANNOT_RECOVER)
                 .hasMessageContainingAll("threshold of 1", "automatic-recovery=true");
     }
 

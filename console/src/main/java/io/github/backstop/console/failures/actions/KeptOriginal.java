@@ -3,6 +3,7 @@ package io.github.backstop.console.failures.actions;
 
 import io.github.backstop.console.failures.JobState;
 import io.github.backstop.console.failures.NoTrashException;
+import io.github.backstop.console.text.Refusals;
 import io.github.backstop.fleet.internal.jmx.PortRefusedException;
 import io.github.backstop.fleet.internal.journal.JournalUnavailableException;
 import io.github.backstop.fleet.internal.journal.SharedDatabase;
@@ -55,7 +56,7 @@ final class KeptOriginal {
             throw e;
         }
         conclude(log, result.status() == TransferResult.Status.DONE);
-        if (result.reason().startsWith("queue " + item.target() + ":")) {
+        if (Refusals.comesFrom(result.reason(), item.target())) {
             throw new NoTrashException("The message is unchanged: " + result.reason() + ".");
         }
         return result;

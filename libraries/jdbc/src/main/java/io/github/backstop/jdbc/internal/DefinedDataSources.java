@@ -3,11 +3,11 @@ package io.github.backstop.jdbc.internal;
 
 import io.github.backstop.port.internal.check.Finding;
 import io.github.backstop.port.internal.check.RecoveryGaps;
+import io.github.backstop.port.internal.check.RefusedPrepares;
 import io.github.backstop.port.internal.environment.ServerProperties;
 import io.github.backstop.port.internal.platform.JdbcPool;
 import io.github.backstop.port.internal.platform.PayaraDefinitions;
 import io.github.backstop.port.internal.platform.PoolDatabase;
-import io.github.backstop.port.internal.recovery.RefusedPrepares;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

@@ -3,8 +3,8 @@ package io.github.backstop.port.retention;
 
 import io.github.backstop.port.event.PortLog;
 import io.github.backstop.port.event.PortMessage;
-import io.github.backstop.port.internal.status.FleetStopWording;
 import io.github.backstop.port.internal.status.PortStatus.Scope;
+import io.github.backstop.port.internal.status.StopWording;
 import io.github.backstop.port.state.StoppedBy;
 import java.io.IOException;
 import java.io.StringReader;
@@ -99,7 +99,7 @@ public final class StateFile implements StateMemory {
             StoppedBy by = state.equals(STARTED) ? null : StoppedBy.valueOf(kept.getProperty("stoppedBy", ""));
             String reason = kept.getProperty("reason", "");
             boolean byFleet = kept.containsKey("scope") ? kept.getProperty("scope").strip().equals(Scope.FLEET.name())
-                    : FleetStopWording.isIn(reason);
+                    : StopWording.isOfAllServers(reason);
             return Optional.of(new LeftState(by, Instant.parse(kept.getProperty("since", "")), reason,
                     byFleet && by == StoppedBy.OPERATOR));
         } catch (CharacterCodingException | IllegalArgumentException | DateTimeParseException e) {

@@ -2,11 +2,11 @@
 package io.github.backstop.fleet.internal.ports;
 
 import io.github.backstop.port.internal.status.Condition;
-import io.github.backstop.port.internal.status.FleetStopWording;
 import io.github.backstop.port.internal.status.PortStatus;
 import io.github.backstop.port.internal.status.PortStatus.Scope;
 import io.github.backstop.port.internal.status.PortStatus.Stopper;
 import io.github.backstop.port.internal.status.PortStatus.Wait;
+import io.github.backstop.port.internal.status.StopWording;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
@@ -46,7 +46,7 @@ public final class EarlierWording {
         if (problem.contains(RECOVERY_WAITS)) {
             waits.add(Wait.RECOVERY);
         }
-        boolean byFleet = known.stoppedBy() == Stopper.OPERATOR && FleetStopWording.isIn(reason);
+        boolean byFleet = known.stoppedBy() == Stopper.OPERATOR && StopWording.isOfAllServers(reason);
         return new PortStatus(known.condition(), known.state(), known.stoppedBy(),
                 byFleet ? Scope.FLEET : known.scope(), waits, cause);
     }

@@ -24,12 +24,12 @@ class SentenceReadersTest {
             + "|\\b(state|stoppedBy)\\(\\)\\.equals\\(\"(STARTED|STOPP|RECOVER|HALF_OPEN)|stoppedBy\\(\\)\\.equals");
     /** These read exceptions and messages, which other programs have written. */
     private static final Pattern OTHERS_TEXTS =
-            Pattern.compile("internal.(platform|cause)|ExceptionChain|WrappedMessage");
+            Pattern.compile("internal.(platform|cause)|ExceptionChain|Wrapped(Message|Row)");
 
     @ParameterizedTest
     @CsvSource({"libraries/fleet/src/main, EarlierWording.java", "tools/cli/src/main, EarlierWording.java",
         "console/src/main, Refusals.java", "spring/spring-boot-starter/src/main, ''",
-        "libraries/listener-port/src/main, FleetStopWording.java"})
+        "libraries/listener-port/src/main, StopWording.java"})
     void atMostOneClassOfAModuleReadsWording(String sources, String allowed) throws IOException {
         List<String> readers = new ArrayList<>();
         try (Stream<Path> files = Files.walk(Path.of("../..", sources))) {

@@ -1,10 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.github.backstop.port.internal.recovery;
+package io.github.backstop.port.internal.check;
 
-import io.github.backstop.port.internal.check.Finding;
-import io.github.backstop.port.internal.check.Rule;
-import io.github.backstop.port.internal.check.ServerFindings;
 import io.github.backstop.port.internal.environment.ServerProperties;
+import io.github.backstop.port.internal.status.StopWording;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -17,8 +15,6 @@ import javax.transaction.xa.XAException;
  */
 public final class RefusedPrepares {
     public static final String SETTING = "backstop.recovery.acceptLoss";
-    /** The reason of each port that is stopped for this begins so. */
-    public static final String OPENING = "the server cannot recover after a crash";
     private static final String NOTE = "io.github.backstop.refusedPrepare:";
     /** Each delivery asks several times. */
     private static final ThreadLocal<String> KEY = ThreadLocal.withInitial(() -> NOTE + Thread.currentThread().getId());
@@ -63,7 +59,7 @@ public final class RefusedPrepares {
 
     /** The brackets show where a command ends. */
     public static String explain(String consequence, List<Finding> gaps) {
-        return OPENING + ", " + consequence + ": " + gaps.stream()
+        return StopWording.CANNOT_RECOVER + ", " + consequence + ": " + gaps.stream()
                 .map(gap -> heading(gap) + gap.text() + "; fix: " + gap.remedy() + "]").collect(Collectors.joining(" "))
                 + "; a server whose data may be lost can have the system property " + SETTING + "=true instead";
     }
