@@ -122,7 +122,7 @@ class PagePortRolesTest extends Incident {
     void aMessagesPageLeavesOutItsAttemptsOnOtherPorts() throws Exception {
         startedPort("RETURNS", 5);
         startedPort("ORDERS", 5);
-        failure = body -> new IllegalStateException("first on the other port");
+        failure = body -> new ArithmeticException("first on the other port");
         sender.put("RETURNS", Sender.text("wanders"));
         awaitDepth("SHARED", 1);
         failure = body -> new IllegalStateException("then on her own");
@@ -132,8 +132,8 @@ class PagePortRolesTest extends Incident {
 
         await().ignoreExceptions().untilAsserted(() -> {
             String id = list(MessageQuery.ALL).get(0).id();
-            assertThat(pages.html(id, Http.OPERATOR)).contains("first on the other port", "then on her own");
-            assertThat(pages.html(id, PAULA)).contains("then on her own").doesNotContain("first on the other port");
+            assertThat(pages.html(id, Http.OPERATOR)).contains("ArithmeticException", "then on her own");
+            assertThat(pages.html(id, PAULA)).contains("IllegalStateException").doesNotContain("ArithmeticException");
         });
     }
 
