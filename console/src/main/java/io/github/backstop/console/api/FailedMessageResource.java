@@ -198,7 +198,8 @@ public class FailedMessageResource {
                     + "not be empty");
         }
         if (text) {
-            edited = TextBody.toStored(RequestText.decode(edited, request, StandardCharsets.UTF_8),
+            edited = TextBody.toStored(RequestText.decode(edited, request, StandardCharsets.UTF_8,
+                            ", or send its bytes as they are, with --binary or as application/octet-stream"),
                     bytes -> read(id, bytes).content(), convert);
         }
         BulkJobs.Edited sent = jobs.editAndResend(ParameterCheck.required("id", id), edited, target, permanently,

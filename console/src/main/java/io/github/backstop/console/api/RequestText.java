@@ -25,8 +25,12 @@ final class RequestText {
         return bytes;
     }
 
-    /** Refuses bytes that are invalid in the request's charset: replacing them would change a message. */
-    static String decode(byte[] bytes, HttpServletRequest request, Charset byDefault) {
+    /**
+     * Refuses bytes that are invalid in the request's charset: replacing them would change a message.
+     *
+     * @param otherCure ends the refusal; may be empty
+     */
+    static String decode(byte[] bytes, HttpServletRequest request, Charset byDefault, String otherCure) {
         String type = request.getHeader(HttpHeaders.CONTENT_TYPE);
         String name = type == null ? null : MediaType.valueOf(type).getParameters().get(MediaType.CHARSET_PARAMETER);
         if (name != null && !Charset.isSupported(name)) {
@@ -36,7 +40,8 @@ final class RequestText {
         try {
             return charset.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
         } catch (CharacterCodingException invalid) {
-            throw new IllegalArgumentException("the request's body is not valid " + charset, invalid);
+            throw new IllegalArgumentException("the request's body is not valid " + charset + "; save the file as "
+                    + charset + otherCure, invalid);
         }
     }
 }

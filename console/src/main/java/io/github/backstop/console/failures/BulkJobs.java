@@ -5,6 +5,7 @@ import io.github.backstop.console.deadletters.RedriveSelection;
 import io.github.backstop.console.deadletters.RedriveWish;
 import io.github.backstop.fleet.internal.queues.MessageContent;
 import java.time.Duration;
+import java.util.function.Consumer;
 
 /** Resends, moves and deletes failed messages, each in its own unit of work. Only operators may. Thread safe. */
 public interface BulkJobs {
@@ -16,6 +17,9 @@ public interface BulkJobs {
 
     /** Fixes the set of messages and starts to work through it in the background. */
     JobStatus start(JobRequest request, Requester requester);
+
+    /** The same, and shows the caller the messages of the job, which a second search might not find again. */
+    JobStatus start(JobRequest request, Requester requester, Consumer<Preview> started);
 
     /** Starts a job that sends dead letters to the queues in their headers, as the port's user: one at a time. */
     JobStatus redrive(String port, RedriveSelection letters, RedriveWish wish, Requester requester);

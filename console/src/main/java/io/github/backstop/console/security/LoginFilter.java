@@ -93,9 +93,9 @@ public class LoginFilter extends HttpFilter {
             return;
         }
         caller.get().sends(request);
-        Optional<Refusal> refusal = refusal(request, caller.get(), path);
+        Optional<String> refusal = refusal(request, caller.get(), path);
         if (refusal.isPresent()) {
-            refusal.get().answer(response);
+            ApiAnswer.message(HttpServletResponse.SC_FORBIDDEN, refusal.get()).send(request, response);
         } else {
             chain.doFilter(request, response);
         }
@@ -108,7 +108,7 @@ public class LoginFilter extends HttpFilter {
                 || (request.getMethod().equals("GET") && ScrapeToken.opens(request));
     }
 
-    private static Optional<Refusal> refusal(HttpServletRequest request, Caller caller, String path) {
+    private static Optional<String> refusal(HttpServletRequest request, Caller caller, String path) {
         boolean reads = request.getMethod().equals("GET") || request.getMethod().equals("HEAD");
         if (reads) {
             return Optional.empty();
@@ -118,8 +118,8 @@ public class LoginFilter extends HttpFilter {
         boolean cancelsSearch = what.matches("POST /api/searches/[\\w-]+/cancel");
         if (caller.roles().operator().isEmpty() && !logout && !cancelsSearch) {
             ConsoleMessage.NOT_ALLOWED.log(caller.at(request), what, Caller.OPERATOR_ROLE, Caller.OPERATOR_ROLE);
-            return Optional.of(new Refusal("the role " + Caller.OPERATOR_ROLE + " is required, and "
-                    + caller.user() + " does not have it"));
+            return Optional.of("the role " + Caller.OPERATOR_ROLE + " is required, and "
+                    + caller.user() + " does not have it");
         }
         String token = logout ? request.getParameter("token") : request.getHeader(ConsoleSession.HEADER);
         ConsoleSession session = ConsoleSession.of(request);
@@ -127,7 +127,7 @@ public class LoginFilter extends HttpFilter {
                 : Optional.of("the token of this session is missing (GET api/session returns it; send its cookie, and "
                         + "the token as header " + ConsoleSession.HEADER + ")");
         objection.ifPresent(why -> ConsoleMessage.FOREIGN_REQUEST.log(caller.at(request), what, why));
-        return objection.map(why -> new Refusal("refused: " + why));
+        return objection.map(why -> "refused: " + why);
     }
 
     private static void turnAway(HttpServletRequest request, HttpServletResponse response, String path)
@@ -146,12 +146,5 @@ public class LoginFilter extends HttpFilter {
                 : "Backstop realm=\"log in at " + request.getContextPath() + LOGIN
                         + ", or send basic authentication\"");
         ApiAnswer.message(HttpServletResponse.SC_UNAUTHORIZED, "log in first").send(request, response);
-    }
-
-    /** 403, with its reason. */
-    private record Refusal(String why) {
-        void answer(HttpServletResponse response) throws IOException {
-            ApiAnswer.message(HttpServletResponse.SC_FORBIDDEN, why).send(response);
-        }
     }
 }

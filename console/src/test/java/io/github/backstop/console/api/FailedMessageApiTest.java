@@ -8,6 +8,7 @@ import io.github.backstop.console.failures.JobState;
 import io.github.backstop.console.testing.FakeDeadLetters;
 import io.github.backstop.console.testing.Http;
 import io.github.backstop.fleet.internal.journal.OperatorAction;
+import java.nio.charset.Charset;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -105,6 +106,23 @@ class FailedMessageApiTest {
         assertThat(API.send("POST /jobs/delete?group=g1&permanently=true").body.toString()).contains("permanently");
         assertThat(API.send("POST /jobs/delete?group=g1").body.toString())
                 .contains("keeps them for 72 hours").doesNotContain("permanently");
+    }
+
+    @Test
+    void anEditThatIsNotUtf8IsRefusedWithBothCures() {
+        String edit = "POST /failed-message/edit-and-resend?id=m1";
+        byte[] file = "Müller".getBytes(Charset.forName("windows-1252"));
+
+        Http refusal = API.send(ApiRuntime.request(edit).content(file)
+                .header("Content-Type", "text/plain; charset=UTF-8"));
+
+        assertThat(refusal.status).isEqualTo(400);
+        assertThat(refusal.body.toString()).contains("not valid UTF-8", "save the file as UTF-8", "--binary");
+        assertThat(API.failures.asked).isEmpty();
+        assertThat(API.send(ApiRuntime.request(edit).content("Müller")
+                .header("Content-Type", "text/plain; charset=UTF-8")).status).isEqualTo(200);
+        assertThat(API.send(ApiRuntime.request(edit).content(file)
+                .header("Content-Type", "application/octet-stream")).status).isEqualTo(200);
     }
 
     @Test

@@ -33,6 +33,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Deletes with default settings, through each route that has one. */
 class TrashTest extends Incident {
@@ -129,15 +130,59 @@ class TrashTest extends Incident {
     }
 
     @ParameterizedTest
-    @CsvSource({"MAXDEPTH(0), SELECTION, MQRC_Q_FULL", "PUT(DISABLED), SELECTION, MQRC_PUT_INHIBITED",
-        "MAXMSGL(1), INPUT, MQRC_MSG_TOO_BIG_FOR_Q"})
-    void aTrashQueueThatRefusesPutsLeavesTheMessageWhereItIs(String limit, Route route, String why) throws Exception {
+    @CsvSource({"MAXDEPTH(0), SELECTION, MQRC_Q_FULL, MAXDEPTH(n)",
+        "PUT(DISABLED), SELECTION, MQRC_PUT_INHIBITED, PUT(ENABLED)",
+        "MAXMSGL(1), INPUT, MQRC_MSG_TOO_BIG_FOR_Q, MAXMSGL(n)"})
+    void aTrashQueueThatRefusesPutsLeavesTheMessageWhereItIs(String limit, Route route, String why, String cure)
+            throws Exception {
         queueManager.mqsc("ALTER QLOCAL(" + TRASH + ") " + limit);
         MQMessage order = order(route);
         sender.put(route.queue, order);
 
-        assertThat(delete(route, order, "")).startsWith("409").contains(why, "--permanently");
+        assertThat(delete(route, order, "")).startsWith("409")
+                .contains(why, "ALTER QLOCAL('" + TRASH + "') " + cure, "--permanently");
         assertThat(depth(route.queue)).isOne();
+    }
+
+    @Test
+    void aTrashQueueThatFillsDuringAJobIsNamedWithItsCure() throws Exception {
+        queueManager.mqsc("ALTER QLOCAL(" + TRASH + ") MAXDEPTH(1)");
+        sender.put("BOQ", Sender.text("first"), Sender.text("second"));
+
+        assertThat(run(request(DELETE, EVERYTHING, "")).note())
+                .contains("MQRC_Q_FULL", "ALTER QLOCAL('" + TRASH + "') MAXDEPTH(n)");
+        assertThat(List.of(depth("BOQ"), depth(TRASH))).containsExactly(1, 1);
+
+        queueManager.mqsc("ALTER QLOCAL(" + TRASH + ") MAXDEPTH(2)");
+        assertThat(run(request(DELETE, EVERYTHING, "")).complete()).isTrue();
+    }
+
+    @Test
+    void anUndoAndADownloadNameTheTrashQueueThatHasGone() throws Exception {
+        System.setProperty(EDIT, "true");
+        sender.put("BOQ", Sender.jms("ORDERS", "", "wrong"), Sender.jms("ORDERS", "", "old"));
+        String edit = jobs.editAndResend(list(MessageQuery.ALL).get(0).id(), new byte[] {'x'}, "", false, OPERATOR)
+                .job();
+        String delete = run(request(DELETE, EVERYTHING, "")).id();
+        await().ignoreExceptions().untilAsserted(() -> queueManager.mqsc("DELETE QLOCAL(" + TRASH + ") PURGE"));
+
+        for (String request : List.of("POST /jobs/" + delete + "/undo", "GET /jobs/" + edit + "/original")) {
+            assertThat(console.send(request)).startsWith("409").contains("trash queue " + TRASH, "2085");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"delete?", "resend?", "move?target=OTHER&"})
+    void aDryRunShowsWhatItsCodeConfirms(String job) throws Exception {
+        MQMessage chosen = Sender.jms("ORDERS", "", "chosen");
+        MQMessage other = Sender.jms("ORDERS", "", "other");
+        sender.put("BOQ", chosen, other);
+        String id = "ID:" + HexFormat.of().formatHex(chosen.messageId);
+        assertThat(list(MessageQuery.ALL)).hasSize(2);
+
+        assertThat(console.notice("POST /jobs/" + job + "dryRun=true&messageId=" + id))
+                .contains("Selected: 1 message of LP.ORDERS on BOQ.", "The first: " + id)
+                .doesNotContain(HexFormat.of().formatHex(other.messageId));
     }
 
     @Test

@@ -95,6 +95,19 @@ class LoginFilterTest {
     }
 
     @Test
+    void aRefusalHasTheFormThatWasAskedFor() throws Exception {
+        Http viewer = loggedIn(Http.VIEWER);
+
+        assertThat(undo(viewer, "text/plain")).startsWith("the role backstop-operator is required");
+        assertThat(undo(viewer, "application/json")).startsWith("{\"message\":\"the role backstop-operator");
+        assertThat(undo(loggedIn(Http.OPERATOR), "text/plain")).startsWith("refused: the token");
+    }
+
+    private String undo(Http login, String accept) throws Exception {
+        return pass(Http.post("/api", "/jobs/7/undo").inSessionOf(login).header("Accept", accept)).body.toString();
+    }
+
+    @Test
     void anOperatorChangesWithTheTokenOfTheSessionOnly() throws Exception {
         Http login = loggedIn(Http.OPERATOR);
         Http other = loggedIn(Http.OPERATOR);

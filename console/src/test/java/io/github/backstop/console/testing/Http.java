@@ -41,7 +41,7 @@ public final class Http {
     private final String pathInfo;
     private final Map<String, String> headers = new HashMap<>(Map.of("Host", "mq.example:8080"));
     private final Map<String, String[]> parameters = new HashMap<>();
-    private String content = "";
+    private byte[] content = {};
     private final Map<String, Object> attributes = new HashMap<>();
     private final Map<String, String> cookies = new HashMap<>();
     /** The cookies that the client has after the answer. */
@@ -78,7 +78,11 @@ public final class Http {
     }
 
     public Http content(String text) {
-        content = text;
+        return content(text.getBytes(StandardCharsets.UTF_8));
+    }
+
+    public Http content(byte[] bytes) {
+        content = bytes.clone();
         return this;
     }
 

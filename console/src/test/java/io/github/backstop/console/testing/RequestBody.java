@@ -4,14 +4,13 @@ package io.github.backstop.console.testing;
 import jakarta.servlet.ReadListener;
 import jakarta.servlet.ServletInputStream;
 import java.io.ByteArrayInputStream;
-import java.nio.charset.StandardCharsets;
 
 /** The body of a request that is made without a servlet container. */
 final class RequestBody extends ServletInputStream {
     private final ByteArrayInputStream bytes;
 
-    RequestBody(String text) {
-        bytes = new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8));
+    RequestBody(byte[] content) {
+        bytes = new ByteArrayInputStream(content);
     }
 
     @Override

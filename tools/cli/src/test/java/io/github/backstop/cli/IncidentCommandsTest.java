@@ -116,6 +116,19 @@ class IncidentCommandsTest {
     }
 
     @ParameterizedTest
+    @ValueSource(strings = {"running", "done"})
+    void aDryRunShowsItsSelectionOnceWhetherOrNotItHasToWait(String outcome) {
+        server.createContext("/api/jobs/delete", exchange -> {
+            exchange.getResponseHeaders().add("X-Backstop-Notice", "Job+j1,Selected%3A+1+message,The+first%3A+a");
+            reply(exchange, new Reply(200, outcome, "confirm: 1-ab"));
+        });
+
+        assertThat(run("delete-failed a --dry-run")).isEqualTo(ExitCode.DONE);
+        assertThat(err.toString(StandardCharsets.UTF_8).lines())
+                .containsOnlyOnce("Selected: 1 message", "The first: a");
+    }
+
+    @ParameterizedTest
     @CsvSource({"redrive-state P, incomplete", "resend-failed a --no-wait, running",
         "job-undo j0 --no-wait, running", "redrive-all P --no-wait, running"})
     void withoutWaitingTheOutcomeDoesNotCount(String command, String outcome) {

@@ -32,6 +32,7 @@ public class AnswerWriter implements ContainerResponseFilter {
         Object answer = response.getEntity();
         if (answer instanceof Record || answer instanceof JsonObject) {
             ProgressHeaders.add(answer, response.getHeaders());
+            ProgressHeaders.addTold(request, response.getHeaders());
             response.setEntity(bytes(answer, request), new Annotation[0], MediaType.valueOf(type(request)));
         }
     }

@@ -16,10 +16,12 @@ import io.github.backstop.console.pages.html.ConsoleVersion;
 import io.github.backstop.console.pages.html.Format;
 import io.github.backstop.formats.internal.TextCut;
 import io.github.backstop.port.text.SafeText;
+import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.core.MultivaluedMap;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
+import java.util.stream.Stream;
 
 /** Headers that let a client wait for work and see what a list leaves out, whichever format the body has. */
 public final class ProgressHeaders {
@@ -41,6 +43,19 @@ public final class ProgressHeaders {
     private static final int MAX_NOTICE = 300;
 
     private ProgressHeaders() {
+    }
+
+    /** Keeps sentences for the user that the answer's record does not hold. Empty ones are left out. */
+    public static void tell(HttpServletRequest request, String... sentences) {
+        request.setAttribute(NOTICE, sentences);
+    }
+
+    /** They must come last, because the command takes the first notice for the progress. */
+    static void addTold(HttpServletRequest request, MultivaluedMap<String, Object> headers) {
+        if (request.getAttribute(NOTICE) instanceof String[] sentences) {
+            Stream.of(sentences).filter(text -> !text.isEmpty())
+                    .forEach(text -> headers.add(NOTICE, notice("%s", text)));
+        }
     }
 
     static void add(Object answer, MultivaluedMap<String, Object> headers) {

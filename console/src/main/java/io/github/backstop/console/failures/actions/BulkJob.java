@@ -256,7 +256,8 @@ final class BulkJob implements Runnable {
                 }
                 removeFromIndex(item);
             }
-            case REFUSED -> progress.refused(item, result.reason());
+            case REFUSED -> progress.refused(item,
+                    keepsMessages() ? TrashQueues.withCure(item.target(), result.reason()) : result.reason());
             case CANCELLED -> {
                 return false;
             }

@@ -57,7 +57,8 @@ final class KeptOriginal {
         }
         conclude(log, result.status() == TransferResult.Status.DONE);
         if (Refusals.comesFrom(result.reason(), item.target())) {
-            throw new NoTrashException("The message is unchanged: " + result.reason() + ".");
+            throw new NoTrashException("The message is unchanged: "
+                    + TrashQueues.withCure(item.target(), result.reason()) + ".");
         }
         return result;
     }

@@ -90,7 +90,9 @@ final class Trash {
                 Map<Integer, JobItem> byMark = new HashMap<>();
                 together.forEach(item -> byMark.put(TrashMark.of(job, item).feedback(), item));
                 List<String> ids = together.stream().map(item -> messageId(item.name())).distinct().toList();
-                for (Described message : sessions.of(route).trash().descriptors(first.target(), ids)) {
+                List<Described> there = TrashQueues.read(first.target(),
+                        () -> sessions.of(route).trash().descriptors(first.target(), ids));
+                for (Described message : there) {
                     JobItem item = byMark.get(message.descriptor().feedback());
                     if (item != null && messageId(item.name()).equals(messageId(message.name()))) {
                         byMark.remove(message.descriptor().feedback());

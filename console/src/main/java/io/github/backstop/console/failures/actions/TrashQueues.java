@@ -3,6 +3,7 @@ package io.github.backstop.console.failures.actions;
 
 import io.github.backstop.console.failures.NoTrashException;
 import io.github.backstop.console.failures.index.TrackedQueue;
+import io.github.backstop.console.text.Refusals;
 import io.github.backstop.fleet.internal.jmx.PortRefusedException;
 import io.github.backstop.fleet.internal.journal.Journal;
 import io.github.backstop.fleet.internal.queues.FailureQueue;
@@ -18,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Chooses the trash queue for a message, and refuses if that cannot be used. Settings are read at each use. */
@@ -48,6 +50,22 @@ final class TrashQueues {
                 + "bring a message back. Repair the journal; backstop journal shows its state.");
     }
 
+    /** Adds the command that cures a refused put, if one does. The result has no full stop. */
+    static String withCure(String trash, String refusal) {
+        String attribute = Refusals.attributeForPut(refusal);
+        return attribute.isEmpty() ? refusal : refusal + ". Run ALTER QLOCAL('" + trash + "') " + attribute
+                + (attribute.endsWith("(n)") ? " with a higher limit" : "") + ", and try again";
+    }
+
+    /** Names the queue in a refusal, because the operator has named only a job. */
+    static <T> T read(String trash, Supplier<T> reading) {
+        try {
+            return reading.get();
+        } catch (PortRefusedException e) {
+            throw new PortRefusedException("The trash queue " + trash + " cannot be read: " + e.getMessage());
+        }
+    }
+
     /** Returns the trash queue for each step of one job. It asks once for each port and queue. */
     Function<JobStep, String> forJob() {
         Map<List<String>, String> known = new ConcurrentHashMap<>();
@@ -70,7 +88,7 @@ final class TrashQueues {
         try (QueueSession session = context.ports().open(port.route(), 0)) {
             String problem = session.trash().problem(trash);
             if (!problem.isEmpty()) {
-                throw new NoTrashException("The trash queue " + trash + " cannot be used: " + problem
+                throw new NoTrashException("The trash queue " + trash + " cannot be used: " + withCure(trash, problem)
                         + ". It must exist and have room, as after " + definition(port, trash)
                         + ". The user of port " + port.port() + " needs GET, BROWSE, INQ, PUT and PASSALL on it.");
             }

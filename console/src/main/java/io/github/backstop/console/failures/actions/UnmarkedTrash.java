@@ -122,8 +122,8 @@ final class UnmarkedTrash {
                 String queueKey = FailureQueue.key(first.target(), route.member());
                 String queueManagerId = Identity.of(first).queueManagerId();
                 QueueSession session = sessions.of(route);
-                List<ScannedMessage> there = scan(session, first.target())
-                        .filter(message -> ids.contains(message.messageId())).toList();
+                List<ScannedMessage> there = TrashQueues.read(first.target(), () -> scan(session, first.target())
+                        .filter(message -> ids.contains(message.messageId())).toList());
                 Set<String> marked = session.trash()
                         .descriptors(first.target(), there.stream().map(ScannedMessage::name).toList()).stream()
                         .filter(TrashMark::isOn).map(Described::name).collect(Collectors.toSet());
