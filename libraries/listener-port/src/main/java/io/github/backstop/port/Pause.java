@@ -46,6 +46,13 @@ final class Pause {
         }
     }
 
+    /** The last failure's cause follows this text, and may be that of a later message that an attempt has tried. */
+    String describeWait() {
+        String id = suspect.message().id();
+        String waiting = "waiting at message " + id + ", which has failed";
+        return last.messageId().equals(id) ? waiting : waiting + "; message " + last.messageId() + " failed last";
+    }
+
     void add(Suspect message) {
         if (failed.size() < MAX_FAILED) {
             failed.put(message.message(), message);

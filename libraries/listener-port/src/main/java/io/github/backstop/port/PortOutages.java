@@ -255,8 +255,7 @@ public final class PortOutages {
         outages += pause.attempt == 0 && (!atMessage || pause.suspect.known()) ? 1 : 0;
         pause.attempt++;
         pause.nextAttempt = guarded.now().plus(wait);
-        String what = atMessage ? "waiting at message " + pause.suspect.message().id() + ", which has failed"
-                : "paused by an outage";
+        String what = atMessage ? pause.describeWait() : "paused by an outage";
         Sentence reason = EventText.cause(pause.last.cause()).between(what + "; cause: ",
                 trouble + "; attempt " + pause.attempt + " follows after " + wait.toSeconds() + " s");
         consumer.await(reason, atMessage ? PortMessage.WAITS_AT_MESSAGE : PortMessage.OUTAGE_PAUSED, wait,

@@ -52,6 +52,26 @@ class KeepOrderTest extends RetryForFixture {
     }
 
     @Test
+    void theReasonSaysWhichMessageItsCauseBelongsTo() {
+        SimulatedQueue queue = ordered();
+        poison = KNOWN;
+        outage = PAGE;
+        queue.put("bad");
+        queue.put("good", 3);
+        List<String> reasons = new ArrayList<>();
+
+        for (int second = 0; second < 900; second++) {
+            queue.runFor(1);
+            reasons.add(queue.port().state().reason());
+        }
+
+        assertThat(reasons).filteredOn(reason -> reason.contains("ConnectException")).isNotEmpty()
+                .allMatch(reason -> reason.startsWith("waiting at message bad, which has failed; cause: "));
+        assertThat(reasons).filteredOn(reason -> reason.matches("waiting at message bad.*NumberFormatException.*"))
+                .isNotEmpty().allMatch(reason -> reason.matches(".*; message good\\d failed last; cause: .*"));
+    }
+
+    @Test
     void eachOfTwoBadMessagesGetsItsTimeBeforeItIsOvertaken() {
         SimulatedQueue queue = ordered();
         queue.put("bad", 2);
