@@ -35,6 +35,7 @@ class OtherServersPortTest extends FleetIncident {
     @AfterEach
     void stopBoth() {
         POSTGRES.cut("one", false);
+        POSTGRES.cut("two", false);
         two.close();
         one.close();
     }
@@ -136,13 +137,41 @@ class OtherServersPortTest extends FleetIncident {
     }
 
     @Test
-    void aRequestEndsWhenThePortsServerFallsSilent() {
+    void aRequestOutlastsAShortOutageOfTheDatabase() {
+        CompletableFuture<String> answer = askWhileThePortsServerIsCutOff();
+
+        POSTGRES.cut("two", true);
+        await().until(() -> !two.fleet.view().problem().isEmpty());
+        POSTGRES.cut("two", false);
+        POSTGRES.sql("update backstop_call set made_at = now()");
+        POSTGRES.cut("one", false);
+
+        assertThat(answer).succeedsWithin(Duration.ofMinutes(2)).asString().startsWith("200");
+    }
+
+    @Test
+    void aRequestEndsWhenTheDatabaseStaysDown() {
+        CompletableFuture<String> answer = askWhileThePortsServerIsCutOff();
+
+        POSTGRES.cut("two", true);
+
+        assertThat(answer).succeedsWithin(Duration.ofMinutes(2)).asString().startsWith("409")
+                .contains("did not answer: ");
+    }
+
+    private CompletableFuture<String> askWhileThePortsServerIsCutOff() {
         POSTGRES.cut("one", true);
         await().until(() -> !one.view().problem().isEmpty());
         POSTGRES.sql("update backstop_server set seen_at = now() + interval '1 hour' where name = 'one'");
         CompletableFuture<String> answer = CompletableFuture.supplyAsync(() -> two.send("GET " + PORT + "/messages"),
                 task -> new Thread(task).start());
         await().until(() -> !texts("select id from backstop_call").isEmpty());
+        return answer;
+    }
+
+    @Test
+    void aRequestEndsWhenThePortsServerFallsSilent() {
+        CompletableFuture<String> answer = askWhileThePortsServerIsCutOff();
 
         POSTGRES.sql("update backstop_server set seen_at = now() - interval '1 minute' where name = 'one'");
 

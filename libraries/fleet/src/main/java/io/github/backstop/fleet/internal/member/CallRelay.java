@@ -42,7 +42,7 @@ final class CallRelay {
             for (long began = System.nanoTime(); !Thread.currentThread().isInterrupted();) {
                 LockSupport.parkNanos(Math.min(SHORTEST_POLL.toNanos() + (System.nanoTime() - began) / 10,
                         LONGEST_POLL.toNanos()));
-                CallRows.Standing standing = transaction(connection -> CallRows.standing(connection, id));
+                CallRows.Standing standing = standing(id);
                 if (standing.reply().isPresent()) {
                     return envelopes.open(standing.reply().get());
                 } else if (!standing.calleeAnswers()) {
@@ -54,6 +54,21 @@ final class CallRelay {
             throw new PortRefusedException(unanswered + ": " + down.getMessage());
         } finally {
             remove(id);
+        }
+    }
+
+    /** The call may have been carried out, so this waits out an outage that is too short to silence its server. */
+    private CallRows.Standing standing(String id) {
+        long began = System.nanoTime();
+        while (true) {
+            try {
+                return transaction(connection -> CallRows.standing(connection, id));
+            } catch (JournalUnavailableException down) {
+                if (System.nanoTime() - began > FleetRows.SILENCE.toNanos() || Thread.currentThread().isInterrupted()) {
+                    throw down;
+                }
+                LockSupport.parkNanos(LONGEST_POLL.toNanos());
+            }
         }
     }
 
