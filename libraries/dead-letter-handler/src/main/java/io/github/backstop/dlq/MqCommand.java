@@ -46,6 +46,11 @@ abstract class MqCommand implements Callable<Integer> {
             return CommandResult.REFUSED;
         } catch (IllegalArgumentException | IOException wrong) {
             return terminal.usageError(wrong.getMessage());
+        } catch (OutOfMemoryError full) {
+            // The message is garbage by now, and its move has been rolled back.
+            terminal.err().println(HandlerMessage.MESSAGE_REFUSED.line("a message does not fit the heap limit of "
+                    + (Runtime.getRuntime().maxMemory() >> 20) + " MiB; raise it with -Xmx"));
+            return CommandResult.FAILED;
         }
     }
 

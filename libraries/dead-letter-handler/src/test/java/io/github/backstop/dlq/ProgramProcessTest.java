@@ -80,6 +80,29 @@ class ProgramProcessTest {
         assertThat(run.exit()).isEqualTo(Main.USAGE);
     }
 
+    @Test
+    void aMessageThatDoesNotFitTheHeapStaysAndIsReportedInOneLine() throws Exception {
+        site.close();
+        site = new Site("""
+                ALTER QMGR MAXMSGL(104857600)
+                ALTER CHANNEL(SYSTEM.DEF.SVRCONN) CHLTYPE(SVRCONN) MAXMSGL(104857600)
+                ALTER QLOCAL(DLQ) MAXMSGL(104857600)
+                DEFINE QLOCAL(OTHER) MAXMSGL(104857600)
+                """);
+        site.plain("x".repeat(19 << 20));
+        ProcessBuilder builder = JavaProcess.of(QueueCommand.class, "move", "DLQ", "OTHER",
+                "--address", "127.0.0.1(" + site.queueManager().port() + ")");
+        builder.command().replaceAll(word -> word.startsWith("-Xmx") ? "-Xmx64m" : word);
+
+        Process process = builder.start();
+
+        assertThat(process.errorReader().lines()).filteredOn(line -> !line.matches("Picked up.*|move: still running.*"))
+                .singleElement().asString().contains("BSTP0615E", "-Xmx");
+        assertThat(process.waitFor()).isEqualTo(CommandResult.FAILED.standaloneCode());
+        assertThat(site.depth("DLQ")).isOne();
+        assertThat(site.depth("OTHER")).isZero();
+    }
+
     /** The program ends before it has read the 300 MB, which breaks the pipe. */
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
