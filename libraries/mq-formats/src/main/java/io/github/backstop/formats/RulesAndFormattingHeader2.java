@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.formats;
 
+import java.nio.ByteOrder;
 import java.nio.charset.Charset;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,8 +32,20 @@ public record RulesAndFormattingHeader2(int encoding, int codedCharSetId, String
         folders = List.copyOf(folders);
     }
 
-    /** Reads the header with its folders and leaves the cursor behind it, where StrucLength says. */
+    /**
+     * Reads the header with its folders and leaves the cursor behind it, where StrucLength says. A folder in UTF-16
+     * should have the header's byte order. Not every writer keeps to that, so its first character decides.
+     */
     public static RulesAndFormattingHeader2 read(StructureInput in) {
+        return read(in, true);
+    }
+
+    /** The same as IBM's JMS client reads it. It takes UTF-16 as big-endian, and so misses the other folders. */
+    public static RulesAndFormattingHeader2 readAsJmsClient(StructureInput in) {
+        return read(in, false);
+    }
+
+    private static RulesAndFormattingHeader2 read(StructureInput in, boolean eitherOrder) {
         int start = in.position();
         in.expect(EYECATCHER);
         int version = in.int32();
@@ -49,10 +62,12 @@ public record RulesAndFormattingHeader2(int encoding, int codedCharSetId, String
         int flags = in.int32();
         int nameValueCcsid = in.int32();
         StructureInput rest = in.region(length - (in.position() - start));
-        Charset charset = folderCharset(nameValueCcsid);
+        Charset bigEndian = folderCharset(ByteOrder.BIG_ENDIAN, nameValueCcsid);
         List<String> folders = new ArrayList<>();
         while (rest.remaining() > 0) {
-            folders.add(new String(rest.bytes(rest.int32()), charset));
+            byte[] folder = rest.bytes(rest.int32());
+            folders.add(new String(folder, eitherOrder && startsLittleEndian(folder)
+                    ? folderCharset(ByteOrder.LITTLE_ENDIAN, nameValueCcsid) : bigEndian));
         }
         return new RulesAndFormattingHeader2(encoding, codedCharSetId, format, flags, nameValueCcsid, folders);
     }
@@ -66,7 +81,7 @@ public record RulesAndFormattingHeader2(int encoding, int codedCharSetId, String
         out.text(format, 8);
         out.int32(flags);
         out.int32(nameValueCcsid);
-        Charset charset = folderCharset(nameValueCcsid);
+        Charset charset = folderCharset(out.order(), nameValueCcsid);
         for (String folder : folders) {
             byte[] bytes = folder.getBytes(charset);
             while (bytes.length % 4 != 0) {
@@ -78,9 +93,14 @@ public record RulesAndFormattingHeader2(int encoding, int codedCharSetId, String
         out.patchInt32(start + 8, out.position() - start);
     }
 
-    /** IBM's client reads folders in UTF-16 as big-endian, whatever the encodings say. */
-    private static Charset folderCharset(int ccsid) {
-        return new DataRepresentation(DataRepresentation.BIG_ENDIAN, ccsid).charset();
+    /** A folder starts with an ASCII character. */
+    private static boolean startsLittleEndian(byte[] folder) {
+        return folder.length >= Character.BYTES && folder[0] != 0 && folder[1] == 0;
+    }
+
+    private static Charset folderCharset(ByteOrder order, int ccsid) {
+        return new DataRepresentation(order.equals(ByteOrder.BIG_ENDIAN) ? DataRepresentation.BIG_ENDIAN
+                : DataRepresentation.LITTLE_ENDIAN, ccsid).charset();
     }
 
     /** The folder of this name, parsed; the first one when there are several. */

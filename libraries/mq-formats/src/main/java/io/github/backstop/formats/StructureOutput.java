@@ -34,6 +34,10 @@ public final class StructureOutput {
         return new StructureOutput(512, order, charset);
     }
 
+    ByteOrder order() {
+        return buffer.order();
+    }
+
     public StructureOutput int32(int value) {
         room(4).putInt(value);
         return this;

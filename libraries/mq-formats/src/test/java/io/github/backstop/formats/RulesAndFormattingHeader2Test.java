@@ -69,6 +69,20 @@ class RulesAndFormattingHeader2Test {
     }
 
     @Test
+    void hasUtf16FoldersInItsOwnByteOrder() {
+        String folder = "<usr><a>Stra\u00dfe</a></usr>";
+        RulesAndFormattingHeader2 header = new RulesAndFormattingHeader2(273, 819, "", 0, 1200, List.of(folder));
+
+        byte[] little = written(header, ByteOrder.LITTLE_ENDIAN, StandardCharsets.UTF_8);
+
+        assertThat(little).endsWith(folder.getBytes(StandardCharsets.UTF_16LE));
+        assertThat(written(header, ByteOrder.BIG_ENDIAN, StandardCharsets.UTF_8))
+                .endsWith(folder.getBytes(StandardCharsets.UTF_16BE));
+        assertThat(RulesAndFormattingHeader2.read(StructureInput.of(little, 0, little.length, ByteOrder.LITTLE_ENDIAN,
+                StandardCharsets.UTF_8))).isEqualTo(header);
+    }
+
+    @Test
     void leavesTheBodyToTheReader() {
         StructureOutput out = StructureOutput.create();
         HEADER.write(out);

@@ -5,9 +5,9 @@ import io.github.backstop.formats.Format;
 import io.github.backstop.formats.HeaderWalk;
 import io.github.backstop.formats.RulesAndFormattingHeader2;
 import io.github.backstop.formats.StructureOutput;
+import io.github.backstop.formats.internal.FolderEdit;
 import io.github.backstop.requeue.internal.EarlierDetails;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 
@@ -33,15 +33,8 @@ record DetailsFolder(Map<String, ?> values) {
     }
 
     private Form addTo(Form form, HeaderWalk.Header first) {
-        byte[] data = form.data();
-        RulesAndFormattingHeader2 header = RulesAndFormattingHeader2.read(first.in(data));
-        StructureOutput out = StructureOutput.create(first.representation().byteOrder(),
-                first.representation().headerCharset());
-        out.bytes(data, 0, first.offset());
-        new RulesAndFormattingHeader2(header.encoding(), header.codedCharSetId(), header.format(), header.flags(),
-                header.nameValueCcsid(), withProperties(header.folders())).write(out);
-        out.bytes(Arrays.copyOfRange(data, first.offset() + first.length(), data.length));
-        return new Form(form.format(), form.representation(), out.toByteArray());
+        return new Form(form.format(), form.representation(),
+                FolderEdit.apply(form.data(), first, this::withProperties));
     }
 
     private List<String> withProperties(List<String> folders) {

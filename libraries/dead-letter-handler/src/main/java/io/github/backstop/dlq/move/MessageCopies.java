@@ -65,11 +65,13 @@ public final class MessageCopies {
         return copy(from, from.format, from.encoding, from.characterSet, data(from));
     }
 
-    static MQMessage withoutDeadLetterHeader(MQMessage from) throws MQException {
-        byte[] data = data(from);
+    /** Returns a copy without the dead-letter header, and with a cause that a bean can read. */
+    static MQMessage forResend(MQMessage from) throws MQException {
+        byte[] stored = data(from);
+        byte[] data = StoredCause.escaped(headers(from, stored), stored);
         DeadLetterHeader header = deadLetterHeader(from, data).orElse(null);
         if (header == null) {
-            return unchanged(from);
+            return copy(from, from.format, from.encoding, from.characterSet, data);
         }
         // a descriptor has nothing to inherit from
         int ccsid = header.codedCharSetId() == DataRepresentation.CCSID_INHERIT ? from.characterSet

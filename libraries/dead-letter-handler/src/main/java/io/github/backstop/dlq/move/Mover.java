@@ -66,7 +66,7 @@ public final class Mover implements AutoCloseable {
             return new MoveResult.Refused(reason);
         }
         return move((message, output) -> output.put(target, keepDeadLetterHeader ? MessageCopies.unchanged(message)
-                : MessageCopies.withoutDeadLetterHeader(message), true));
+                : MessageCopies.forResend(message), true));
     }
 
     /** Moves the message unchanged. If {@code commits} says no after the put, it stays and counts as gone. */
@@ -106,7 +106,7 @@ public final class Mover implements AutoCloseable {
     }
 
     private static MQMessage edited(MQMessage message, byte[] body) throws MQException {
-        return MessageCopies.withBody(MessageCopies.withoutDeadLetterHeader(message), body);
+        return MessageCopies.withBody(MessageCopies.forResend(message), body);
     }
 
     private static MQMessage changed(MQMessage message, Consumer<MQMessage> change) throws MQException {

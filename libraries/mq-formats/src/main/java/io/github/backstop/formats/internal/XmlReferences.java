@@ -13,13 +13,18 @@ public final class XmlReferences {
     private XmlReferences() {
     }
 
-    /**
-     * Escapes an element's text. A character beyond the basic plane, such as an emoji, is written by its number: IBM's
-     * client does the same, and cannot read a message whose MQRFH2 has one as it is.
-     */
+    /** Escapes an element's text. */
     public static String encode(String text) {
+        return encodeSupplementary(text.replace("&", "&amp;").replace("<", "&lt;").replace(">", "&gt;"));
+    }
+
+    /**
+     * Writes each character beyond the basic plane, such as an emoji, by its number. IBM's client does the same, and
+     * cannot read a message whose MQRFH2 has one as it is.
+     */
+    public static String encodeSupplementary(String text) {
         StringBuilder escaped = new StringBuilder();
-        text.replace("&", "&amp;").replace("<", "&lt;").replace(">", "&gt;").codePoints().forEach(point -> {
+        text.codePoints().forEach(point -> {
             if (Character.isBmpCodePoint(point)) {
                 escaped.appendCodePoint(point);
             } else {
