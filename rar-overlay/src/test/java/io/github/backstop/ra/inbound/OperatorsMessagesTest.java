@@ -284,7 +284,7 @@ class OperatorsMessagesTest {
         assertThat(history.get(2).getText()).isEqualTo("message " + POISON_ID
                 + " was moved to backout queue BOQ; asked by alice");
         assertThat(history.get(2).getMessageId()).isEqualTo(POISON_ID);
-        assertThat(history.get(3).getText()).contains("no such customer");
+        assertThat(history.get(3).getDetail()).contains("no such customer");
         assertThat(port.getSettingsInForce()).anySatisfy(setting -> {
             assertThat(setting.getName()).isEqualTo("hostName");
             assertThat(setting.getSource()).isEqualTo("resource adapter");
