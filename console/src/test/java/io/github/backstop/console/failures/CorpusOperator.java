@@ -20,10 +20,11 @@ import java.util.stream.Stream;
 
 /**
  * Runs random queries, limits and actions on the failed corpus. After each, every queue must hold exactly the orders
- * that the generator expects there.
+ * that the generator expects there. Between them, another program takes orders and puts them back.
  */
 final class CorpusOperator {
     private static final String TRASH_QUEUE = "backstop.messages.trashQueue";
+    private static final int PRIORITIES = 10;
 
     private enum Step { EXPORT, DELETE, DRY_RUN, MOVE, UNDO, RESEND }
 
@@ -31,6 +32,7 @@ final class CorpusOperator {
 
     private final Incident incident;
     private final FailedCorpus failed;
+    private final OtherProgram other;
     private final Random random;
     private final Runnable expireSearches;
     private final List<Order> present;
@@ -42,6 +44,7 @@ final class CorpusOperator {
         this.expireSearches = expireSearches;
         incident.queueManager.mqsc("DEFINE QLOCAL(TRASH)");
         failed = new FailedCorpus(incident, seed, orders);
+        other = new OtherProgram(incident.sender, failed.corpus);
         random = new Random(seed);
         present = new ArrayList<>(failed.corpus.orders());
     }
@@ -54,6 +57,7 @@ final class CorpusOperator {
             int steps = 0;
             for (int round = 0; round < rounds; round++) {
                 for (CorpusQuery.Kind kind : CorpusQuery.Kind.values()) {
+                    changeFromOutside();
                     take(Step.values()[steps++ % Step.values().length], query(kind));
                 }
             }
@@ -65,6 +69,30 @@ final class CorpusOperator {
         } finally {
             System.clearProperty(TRASH_QUEUE);
         }
+    }
+
+    /** Most changes leave the depths as they were. */
+    private void changeFromOutside() throws Exception {
+        List<Order> returning = other.taken();
+        for (Order order : returning) {
+            List<Order> neighbours = present.stream()
+                    .filter(next -> FailedCorpus.place(next).equals(FailedCorpus.place(order))).toList();
+            if (!neighbours.isEmpty() && random.nextInt(5) > 0) {
+                takeFromOutside(any(neighbours));
+            }
+            other.putBack(order, random.nextInt(PRIORITIES));
+            present.add(order);
+        }
+        if (returning.size() < 2) {
+            takeFromOutside(any(present));
+        }
+        expireSearches.run();
+        checkCausesAndOrigins();
+    }
+
+    private void takeFromOutside(Order order) throws Exception {
+        other.take(order);
+        present.remove(order);
     }
 
     private void checkCausesAndOrigins() {

@@ -142,7 +142,7 @@ class IndexCallsTest extends Incident {
         queue.close();
     }
 
-    private static void poll(String queue) throws JMException {
+    static void poll(String queue) throws JMException {
         ObjectName port = MBEANS.queryNames(
                 new ObjectName("io.github.backstop:type=ListenerPort,name=\"LP." + queue + "\",*"), null)
                 .iterator().next();

@@ -46,6 +46,8 @@ import java.util.Set;
  */
 record BrowsedMessage(MessageName name, Letter letter, HeaderWalk walk, Map<String, String> properties,
         Set<String> booleans) {
+    /** MQ accepts a higher priority, and queues the message at this one. */
+    private static final int MAX_PRIORITY = 9;
     private static final DateTimeFormatter HEADER_TIME = DateTimeFormatter.ofPattern("uuuuMMddHHmmssSS", Locale.ROOT);
 
     static BrowsedMessage of(MessageName name, MQMessage message) {
@@ -134,7 +136,8 @@ record BrowsedMessage(MessageName name, Letter letter, HeaderWalk walk, Map<Stri
                 dead, property("usr.backstop_exception"), property("usr.backstop_at").split(" at ", 2)[0],
                 property("usr.backstop_message"), matches,
                 Lifetimes.expiry(letter.descriptor()).map(Instant::toEpochMilli).orElse(0L),
-                MessageOrigin.topic(letter.descriptor(), letter.data()), correlId(), unsearched);
+                MessageOrigin.topic(letter.descriptor(), letter.data()), correlId(), unsearched,
+                Math.min(letter.descriptor().priority, MAX_PRIORITY));
     }
 
     QueueAccessMXBean.MessageHeaders headers() {

@@ -13,25 +13,23 @@ import java.util.Optional;
 
 /**
  * Chooses the queues that a pass opens. The queue watch reads the depths for everybody, so a queue is opened when its
- * figures have changed. Only a few others are, in turn.
+ * figures have changed. Of the others, a pass opens only a few, in turn.
  */
 final class Looks {
     private static final Duration MAX_READING_AGE = Duration.ofMinutes(1);
-    private static final int UNWATCHED_FOR_EACH_PASS = 10;
-    /** The figures do not show that one message has replaced another, so this often one such queue is opened. */
-    private static final Duration SPARE_LOOK_INTERVAL = Duration.ofSeconds(10);
-
-    private Instant spareLookAt = Instant.EPOCH;
+    private static final int OTHERS_FOR_EACH_PASS = 10;
+    /** The figures do not show that one message has replaced another, so a queue with messages is opened this often. */
+    private static final Duration LOOK_INTERVAL = Duration.ofSeconds(10);
 
     /** @param all whether to open every queue, whatever the watch says */
     void pass(Collection<TrackedQueue> queues, QueueReadings readings, SessionGroup sessions, Instant now, boolean all,
             boolean urgent) {
-        int unwatched = 0;
+        int others = 0;
         for (TrackedQueue queue : queues.stream().sorted(Comparator.comparing(TrackedQueue::lookedAt)).toList()) {
             Optional<QueueSignal> reading = latest(queue.queue(), readings)
                     .filter(found -> found.sampledAt().plus(MAX_READING_AGE).isAfter(now));
             if (all || queue.queue().isWrapped() || queue.needsLook(reading, now)
-                    || (reading.isEmpty() ? ++unwatched <= UNWATCHED_FOR_EACH_PASS : takeSpareLook(queue, now))) {
+                    || ((reading.isEmpty() || isDue(queue, now)) && ++others <= OTHERS_FOR_EACH_PASS)) {
                 queue.update(sessions, reading, urgent);
             } else {
                 reading.ifPresent(queue::confirm);
@@ -39,12 +37,8 @@ final class Looks {
         }
     }
 
-    private boolean takeSpareLook(TrackedQueue queue, Instant now) {
-        if (queue.size() == 0 || Duration.between(spareLookAt, now).abs().compareTo(SPARE_LOOK_INTERVAL) < 0) {
-            return false;
-        }
-        spareLookAt = now;
-        return true;
+    private static boolean isDue(TrackedQueue queue, Instant now) {
+        return queue.size() > 0 && Duration.between(queue.lookedAt(), now).abs().compareTo(LOOK_INTERVAL) >= 0;
     }
 
     private static Optional<QueueSignal> latest(FailureQueue queue, QueueReadings readings) {

@@ -6,6 +6,7 @@ import io.github.backstop.fleet.internal.ports.QueueSignal;
 import io.github.backstop.fleet.internal.queues.FailureQueue;
 import io.github.backstop.fleet.internal.queues.PortQueues;
 import io.github.backstop.fleet.internal.queues.QueueSession;
+import io.github.backstop.fleet.internal.queues.ScannedMessage;
 import io.github.backstop.fleet.internal.queues.SessionGroup;
 import io.github.backstop.port.internal.privacy.Privacy;
 import java.time.Duration;
@@ -17,12 +18,13 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Keeps one queue's rows up to date. It reads on from the last message it knows, and looks for {@link Departures}. It
- * reads the whole queue from time to time, or if that leaves too much unexplained. Only the indexer's thread
- * updates it.
+ * Keeps one queue's rows up to date. It reads on from the last message that it knows of each priority, and looks for
+ * {@link Departures}. It reads the whole queue from time to time, or if that leaves too much unexplained. Only the
+ * indexer's thread updates it.
  */
 public final class TrackedQueue {
     private static final Duration FULL_SCAN_INTERVAL = Duration.ofMinutes(30);
@@ -42,8 +44,8 @@ public final class TrackedQueue {
     private volatile boolean causesMissing;
     private volatile int departed;
     private final Departures departures;
+    private final PriorityRows priorities = new PriorityRows();
     private RowFactory rows;
-    private String last = "";
     private Instant lookedAt = Instant.MIN;
     /** The watch's reading at the last look, if that left nothing to do. */
     private Optional<QueueSignal> settled = Optional.empty();
@@ -87,9 +89,11 @@ public final class TrackedQueue {
         return !now.isBefore(fullScanDue) || (causesMissing && context.journal().status().available());
     }
 
-    /** The watch has seen no change. */
+    /** The watch has seen no change, which is proof only for an empty queue. */
     void confirm(QueueSignal reading) {
-        checkedAt = checkedAt.map(known -> known.isAfter(reading.sampledAt()) ? known : reading.sampledAt());
+        if (size() == 0) {
+            checkedAt = checkedAt.map(known -> known.isAfter(reading.sampledAt()) ? known : reading.sampledAt());
+        }
     }
 
     /** Tries each user's credentials, since only some may browse a shared queue. */
@@ -152,10 +156,9 @@ public final class TrackedQueue {
             departed = 0;
             return size() == 0;
         }
-        if (!seekLast(session, name, depth)) {
+        if (!scan(session, name, depth, false)) {
             return false;
         }
-        scan(session, name, depth, false);
         int now = size() == depth ? depth : session.depth(name);
         if (size() < Math.min(depth, now) || (size() > Math.max(depth, now) && queue.isWrapped())) {
             return false;
@@ -167,21 +170,34 @@ public final class TrackedQueue {
         return departed == 0 || (!urgent && (long) departed * READS_FOR_EACH_DEPARTURE < depth);
     }
 
-    /** Puts the cursor on the last known message that is still there. Gives up when reading all would cost less. */
-    private boolean seekLast(QueueSession session, String name, int depth) {
+    /**
+     * Reads from the front, and from the last known message of each priority, up to the next known message of another.
+     * Returns false if so many have left that reading all would cost less.
+     */
+    private boolean readArrivals(QueueScan scan, QueueSession session, String name, int depth) {
         BitSet known = context.index().onQueue(queue.key());
-        int row = context.clock().instant().isBefore(causesDue)
-                ? context.index().numberOf(queue.key(), last).orElse(known.length() - 1)
-                : known.previousSetBit(takeCausesDue() - 1);
-        for (int left = queue.isWrapped() ? 1 : depth; row >= 0; row = known.previousSetBit(row - 1)) {
-            if (!departures.removeIfGone(row, session, name)) {
-                return true;
+        if (!context.clock().instant().isBefore(causesDue)) {
+            known.clear(takeCausesDue(), Integer.MAX_VALUE);
+        }
+        Predicate<ScannedMessage> isKnown =
+                message -> context.index().numberOf(queue.key(), message.name()).filter(known::get).isPresent();
+        List<Integer> knownPriorities = priorities.priorities();
+        session.seek(name, "");
+        scan.readUntil(session, name, depth, isKnown);
+        int left = queue.isWrapped() ? 1 : depth;
+        for (int priority : knownPriorities) {
+            int row = priorities.last(priority, known);
+            while (row >= 0 && departures.removeIfGone(row, session, name)) {
+                if (--left == 0) {
+                    return false;
+                }
+                known.clear(row);
+                row = priorities.last(priority, known);
             }
-            if (--left == 0) {
-                return false;
+            if (row >= 0) {
+                scan.readUntil(session, name, depth, isKnown.and(message -> message.priority() != priority));
             }
         }
-        session.seek(name, "");
         return true;
     }
 
@@ -192,16 +208,21 @@ public final class TrackedQueue {
         return first;
     }
 
-    private void scan(QueueSession session, String name, int depth, boolean full) {
+    /** Returns false if it has given up. */
+    private boolean scan(QueueSession session, String name, int depth, boolean full) {
         int firstNew = context.index().arrivals();
-        QueueScan scan = new QueueScan(queue.key(), rows, context);
+        QueueScan scan = new QueueScan(queue.key(), rows, priorities, context);
+        boolean complete = true;
         try {
-            scan.run(session, name, depth);
+            if (full) {
+                scan.readAll(session, name, depth);
+            } else {
+                complete = readArrivals(scan, session, name, depth);
+            }
         } finally {
             causesMissing |= scan.journalFailed();
         }
         Instant now = context.clock().instant();
-        last = scan.last().orElse(last);
         if (full) {
             scan.removeUnseen();
             causesMissing = scan.journalFailed();
@@ -214,6 +235,7 @@ public final class TrackedQueue {
             withoutCause = firstNew;
             causesDue = now.plus(LATE_CAUSES);
         }
+        return complete;
     }
 
     /** Makes the next pass read every message and its cause again. */

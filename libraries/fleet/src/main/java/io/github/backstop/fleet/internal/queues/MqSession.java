@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import javax.management.ReflectionException;
 
 /** A session of the adapter on IBM MQ. */
 final class MqSession implements QueueSession {
@@ -75,6 +76,18 @@ final class MqSession implements QueueSession {
     @Override
     public List<ScannedMessage> scan(String queue, ContentFilter filter) {
         return access.scan(id, queue, filter);
+    }
+
+    @Override
+    public List<ScannedMessage> scan(String queue, ContentFilter filter, int needed) {
+        try {
+            return access.scanAtMost(id, queue, filter, needed);
+        } catch (PortRefusedException e) {
+            if (e.getCause() instanceof ReflectionException) { // an adapter up to 0.13.0, during a rolling upgrade
+                return scan(queue, filter);
+            }
+            throw e;
+        }
     }
 
     @Override

@@ -32,6 +32,8 @@ public interface QueueAccessMXBean {
 
     List<ScannedMessage> scan(String session, String queue, ContentFilter filter);
 
+    List<ScannedMessage> scanAtMost(String session, String queue, ContentFilter filter, int most);
+
     List<ScannedMessage> scanIds(String session, String queue, List<String> ids, ContentFilter filter);
 
     List<String> names(String session, String queue, String messageId);

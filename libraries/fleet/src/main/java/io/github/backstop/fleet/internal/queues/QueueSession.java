@@ -25,6 +25,11 @@ public interface QueueSession extends AutoCloseable {
     /** Returns the next few messages; none at the end. */
     List<ScannedMessage> scan(String queue, ContentFilter filter);
 
+    /** The same, for a caller that needs only this many. It may get more. */
+    default List<ScannedMessage> scan(String queue, ContentFilter filter, int needed) {
+        return scan(queue, filter);
+    }
+
     /** Returns the messages with these ids on the input queue, unless they are being delivered. */
     List<ScannedMessage> scanInput(String queue, List<String> ids, ContentFilter filter);
 

@@ -34,13 +34,18 @@ record WrappedRow(ScannedRow row) {
                 -1, row.format(), row.origin(), deadLetter && reason.matches("\\d{1,9}")
                         ? new ScannedMessage.DeadLetterInfo(Integer.parseInt(reason), "Dead letter", "", "", "") : null,
                 header("backstop_exception"), header("backstop_at").split(" at ", 2)[0], header("backstop_message"),
-                matches, expiresAt(), "", "", !matches && !isSearched(filter));
+                matches, expiresAt(), "", "", !matches && !isSearched(filter), priority());
     }
 
     /** The port reads no object or stream, and only the start of a long body. A damaged message has no headers. */
     private boolean isSearched(ContentFilter filter) {
         return !row.format().equals("unreadable")
                 && (!filter.readsBodies() || row.whole() || row.format().equals("no body"));
+    }
+
+    private int priority() {
+        String priority = header("JMSPriority");
+        return priority.matches("\\d") ? Integer.parseInt(priority) : -1;
     }
 
     private long expiresAt() {
