@@ -8,8 +8,12 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 class PayaraMicroRecoveryGuardIT extends RecoveryGuardContract {
+    private static final Pattern LINE = Pattern.compile("`(.*?)`");
+
     private String preBoot;
     private String postBoot;
 
@@ -28,12 +32,11 @@ class PayaraMicroRecoveryGuardIT extends RecoveryGuardContract {
     @Override
     void apply(List<String> fixes) throws IOException {
         for (String fix : fixes) {
-            String lines = fix.substring(fix.indexOf(": ") + 2).replace("; ", "\n") + "\n";
             if (fix.contains("--prebootcommandfile")) {
-                preBoot += lines;
+                preBoot += fix.substring(fix.indexOf(": ") + 2) + "\n";
             } else {
                 assertThat(fix).contains("--postbootcommandfile");
-                postBoot += lines;
+                postBoot += LINE.matcher(fix).results().map(line -> line.group(1) + "\n").collect(Collectors.joining());
             }
         }
         server.close();

@@ -26,11 +26,12 @@ class PayaraRecoveryGuardIT extends RecoveryGuardContract {
         return List.of("CRASH_RECOVERY_OFF", "NO_RECOVERY_POOL");
     }
 
-    /** No fix needs a restart. */
+    /** Only the JVM option needs the restart, and it matters only at the start after the kill. */
     @Override
     void apply(List<String> fixes) {
         new Command(site.directory(), "fixes", "bash", "-ec", "asadmin() { bash \"$0\" --host 127.0.0.1 --port "
-                + payara.adminPort() + " \"$@\"; }\n" + String.join("\n", fixes),
+                + payara.adminPort() + " \"$@\"; }\n" + String.join("\n", fixes)
+                        .replace("; asadmin restart-domain", ""),
                 Site.server("payara").resolve("bin/asadmin")).run();
     }
 

@@ -5,6 +5,7 @@ import io.github.backstop.port.internal.platform.DomainMember;
 import io.github.backstop.port.internal.platform.JdbcPool;
 import io.github.backstop.port.internal.platform.PayaraAdapter;
 import io.github.backstop.port.internal.platform.Product;
+import io.github.backstop.port.internal.platform.RecoveryLimit;
 import io.github.backstop.port.internal.platform.RecoveryPool;
 import io.github.backstop.port.internal.platform.RecoveryPool.Reference;
 import io.github.backstop.port.internal.platform.ServerSetup;
@@ -26,14 +27,30 @@ record ServerCommands(ServerSetup setup) {
     /** WildFly does not start its transaction manager with a longer id. */
     private static final int LONGEST_NODE_ID = 23;
 
+    /** Also lifts the recovery's time limit, which would otherwise be the next finding. */
     String enableRecovery() {
-        return payaraBootSetting("automatic-recovery=true", "");
+        String assignment = "automatic-recovery=true";
+        if (setup.recoveryLimit() != RecoveryLimit.OPTION_MISSING) {
+            return payaraBootSetting(assignment, "");
+        } else if (setup.micro()) {
+            return "restart it with " + RecoveryLimit.OPTION + " before -jar and " + preBootLine(assignment);
+        }
+        return payaraSetting(assignment) + "; " + createJvmOption(RecoveryLimit.OPTION) + "; " + restartPayara();
     }
 
     String addJvmOption(String option) {
-        return "asadmin create-jvm-options " + setup.member()
-                .map(member -> "--target " + word(member.configuration()) + " -- " + option + "; " + restart())
-                .orElse("-- " + option + ", then restart the server; on Payara Micro, put the option before -jar");
+        return createJvmOption(option) + (setup.member().isPresent() ? "; " + restart()
+                : ", then restart the server; on Payara Micro, put the option before -jar");
+    }
+
+    private String createJvmOption(String option) {
+        return "asadmin create-jvm-options "
+                + setup.member().map(member -> "--target " + word(member.configuration()) + " ").orElse("")
+                + "-- " + option;
+    }
+
+    private String restartPayara() {
+        return setup.member().isPresent() ? restart() : "asadmin restart-domain";
     }
 
     /** Keeps a timeout that is still in force, so that Payara needs no restart. */
@@ -93,9 +110,10 @@ record ServerCommands(ServerSetup setup) {
         if (!setup.micro()) {
             return "asadmin " + String.join("; asadmin ", commands);
         }
+        // Micro's file has no separator but the end of a line, and a reason or a log entry has only one line.
         return (variables.isEmpty() ? "" : "put the port's secrets into " + String.join(" and ", variables) + ", ")
-                + "restart it with these two lines in its --postbootcommandfile, after the adapter's deploy: "
-                + String.join("; ", commands);
+                + "restart it with two more lines in its --postbootcommandfile, after the adapter's deploy: the line `"
+                + String.join("` and, below it, the line `", commands) + "`";
     }
 
     private static String poolName(String resource) {
@@ -115,8 +133,9 @@ record ServerCommands(ServerSetup setup) {
     /** Backstop does not read a definition's properties, because any of them may be a secret. */
     static String createJdbcPool(JdbcPool defined) {
         String pool = poolName(defined.name());
-        return "give the domain a pool with the definition's properties (on Payara Micro, in the "
-                + "--postbootcommandfile): asadmin create-jdbc-connection-pool --restype javax.sql.XADataSource "
+        return "give the domain a pool with the definition's properties (on Payara Micro, give each command a line "
+                + "of its own in the --postbootcommandfile, without its first word or the semicolon): "
+                + "asadmin create-jdbc-connection-pool --restype javax.sql.XADataSource "
                 + "--datasourceclassname " + word(defined.className()) + " --property NAME=VALUE:NAME=VALUE " + pool
                 + "; asadmin create-jdbc-resource --connectionpoolid " + pool + " jdbc/" + pool;
     }
@@ -138,7 +157,7 @@ record ServerCommands(ServerSetup setup) {
     String setNodeId(Properties system) {
         if (setup.server() == Product.PAYARA) {
             return payaraBootSetting("property.xa-servername=${com.sun.aas.hostName}${com.sun.aas.instanceRoot}",
-                    setup.member().isPresent() ? "; " + restart() : "; asadmin restart-domain");
+                    "; " + restartPayara());
         } else if (setup.member().isEmpty()) {
             return setStandaloneNodeId(system);
         }
@@ -187,9 +206,13 @@ record ServerCommands(ServerSetup setup) {
     /** @param then what follows the command of asadmin, which Payara Micro does not have */
     private String payaraBootSetting(String assignment, String then) {
         if (setup.micro()) {
-            return "restart it with this line in its --prebootcommandfile: set " + transactionService() + assignment;
+            return "restart it with " + preBootLine(assignment);
         }
         return payaraSetting(assignment) + then;
+    }
+
+    private String preBootLine(String assignment) {
+        return "this line in its --prebootcommandfile: set " + transactionService() + assignment;
     }
 
     private String payaraSetting(String assignment) {

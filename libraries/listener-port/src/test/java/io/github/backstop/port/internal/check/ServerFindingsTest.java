@@ -18,6 +18,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -53,6 +55,40 @@ class ServerFindingsTest {
         assertThat(rules(found)).containsExactly(rule);
         assertThat(found.get(0).severity()).isEqualTo(Finding.Severity.ERROR);
         assertThat(found.get(0).remedy()).contains(fix);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, false, restart it with OPTION before -jar and this line in its --prebootcommandfile: set SET",
+        "false, false, asadmin set SET; asadmin create-jvm-options -- OPTION; asadmin restart-domain",
+        "false, true, asadmin set SET; asadmin create-jvm-options --target shop-config -- OPTION; "
+                + "asadmin restart-instance i1"})
+    void theFixForRecoveryLeavesNoTimeLimit(boolean micro, boolean inDomain, String fix) {
+        Function<RecoveryLimit, String> remedy = limit -> ServerFindings.of(new ServerSetup(Product.PAYARA, LIMIT,
+                LIMIT, false, List.of(), List.of(), "", INSTANCE.filter(member -> inDomain), false, List.of(), limit,
+                micro)).get(0).remedy();
+        String setting = "configs.config." + (inDomain ? "shop" : "server")
+                + "-config.transaction-service.automatic-recovery=true";
+
+        assertThat(remedy.apply(RecoveryLimit.OPTION_MISSING)).isEqualTo(
+                fix.replace("SET", setting).replace("OPTION", "-Dfish.payara.jts.RecoveryResynchTimeout=0"));
+        assertThat(List.of(RecoveryLimit.NONE, RecoveryLimit.OPTION_OVERRIDDEN, RecoveryLimit.OPTION_UNKNOWN))
+                .map(remedy).allSatisfy(text -> assertThat(text).endsWith(setting).doesNotContain("-Dfish"));
+    }
+
+    /** Micro takes one command a line, and a reason or a log entry has only one line. */
+    @Test
+    void eachLineForMicrosPoolIsQuotedByItself() {
+        ServerSetup micro = new ServerSetup(Product.PAYARA, LIMIT, LIMIT, true, List.of(), List.of(), "",
+                Optional.empty(), false, List.of(), RecoveryLimit.NONE, true);
+
+        String remedy = pool(micro, "QM1").orElseThrow().remedy();
+
+        assertThat(remedy).doesNotContain("\n", ";");
+        assertThat(Pattern.compile("`(.*?)`").matcher(remedy).results().map(line -> line.group(1))).containsExactly(
+                "create-connector-connection-pool --raname backstop --connectiondefinition "
+                        + "jakarta.jms.ConnectionFactory --transactionsupport XATransaction --steadypoolsize 0 "
+                        + "recovery-QM1",
+                "create-connector-resource --poolname recovery-QM1 jms/recovery-QM1");
     }
 
     @Test
