@@ -12,6 +12,7 @@ import io.github.backstop.port.internal.status.Quantities;
 import io.github.backstop.port.internal.status.Reason;
 import io.github.backstop.port.internal.status.StatusDetails;
 import io.github.backstop.port.internal.status.StatusDetails.Trait;
+import io.github.backstop.port.internal.status.StopWording;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -205,14 +206,23 @@ public final class Diagnoses {
         if (by == Stopper.POISON && deliveries > 0) {
             return "stopped by a message at the limit of " + deliveries
                     + (deliveries == 1 ? " failed delivery" : " failed deliveries");
+        } else if (cannotRecover()) {
+            return "stopped, as its server cannot recover after a crash";
         }
         return PortStory.stoppedBy(by == Stopper.NOBODY ? Stopper.UNKNOWN : by);
+    }
+
+    private boolean cannotRecover() {
+        return status.stoppedBy() == Stopper.CONFIGURATION && StopWording.cannotRecover(reason);
     }
 
     private Advice repair() {
         Fault failure = details.failure();
         String target = details.limits().moveQueue().isEmpty() ? "" : " to " + details.limits().moveQueue();
-        if (failure.isKnown() && hasException()) {
+        if (cannotRecover()) {
+            return new Advice("fix-recovery", "apply every fix that backstop check gives for that server's recovery, "
+                    + "and restart the server if a fix says so");
+        } else if (failure.isKnown() && hasException()) {
             Advice remedy = Advice.of(failure, FailureDiagnoses.LOOK_UP);
             return isAtMessage() ? remedy.and("move", "move the message" + target + " only if it can never succeed")
                     : remedy;

@@ -28,9 +28,13 @@ class DiagnosisCodeTest {
     }
 
     private static PortReport report(Map<String, String> status, int count) {
+        return report(status, count, "attempt " + count);
+    }
+
+    private static PortReport report(Map<String, String> status, int count, String reason) {
         return new PortReport("orders", "shop", "ORDERS",
                 new PortCondition(PortStatus.read(status), StatusDetails.read(status), "", true, true),
-                "attempt " + count, "", false, new PortFigures(count, 0, count, 0, 0, 1, count, count,
+                reason, "", false, new PortFigures(count, 0, count, 0, 0, 1, count, count,
                         new FailingMessages(count, Optional.of(Instant.ofEpochSecond(count)))), 1, "", Map.of());
     }
 
@@ -61,6 +65,19 @@ class DiagnosisCodeTest {
 
         assertThat(code(report)).isEqualTo("await-recovery");
         assertThat(Diagnoses.of(port, port.worst()).brief()).last().asString().contains(advice);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            the server cannot recover after a crash, so x | fix-recovery+start    | as its server cannot | restart
+            maxSessions must be a number                  | correct-setting+start | an invalid setting   | Correct the
+            """)
+    void aServerThatCannotRecoverIsNoInvalidSetting(String reason, String code, String problem, String action) {
+        PortReport report = report(Map.of("condition", "STOPPED", "stoppedBy", "CONFIGURATION"), 1, reason);
+        FleetPort port = FleetPort.of(List.of(report), Optional.empty(), Optional.empty(), List.of());
+
+        assertThat(code(report)).isEqualTo(code);
+        assertThat(Diagnoses.of(port, port.worst()).text()).contains(problem, action);
     }
 
     /** 0.10.0 stores these codes. Never change them. */
