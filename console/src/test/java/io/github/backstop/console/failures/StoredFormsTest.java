@@ -14,6 +14,7 @@ import java.nio.ByteOrder;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
+import java.util.HexFormat;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -105,6 +106,26 @@ class StoredFormsTest extends Incident {
         run(request(Action.RESEND, EVERYTHING, ""));
 
         await().untilAsserted(() -> assertThat(processed).containsExactly("Großmann", "Großmann"));
+    }
+
+    @Test
+    void aSearchNamesTheTextsThatItCannotDecode() throws Exception {
+        stoppedPort("ORDERS");
+        byte[] roman8 = HexFormat.of().parseHex("6f72646572206f66204dcf6c6c6572"); // order of Müller
+        sender.put("BOQ", Sender.message("MQSTR", 1051, roman8), Sender.message("", 1051, roman8),
+                Sender.text("order of Meier"));
+        String id = HexFormat.of().formatHex(queueManager.queue("BOQ").browse().get(0).descriptor().messageId());
+
+        assertThat(problemOf("", "Müller", 0))
+                .startsWith("The search left out 1 message that it cannot read whole: ID:" + id);
+        assertThat(problemOf("", "order", 3)).isEmpty();
+        assertThat(problemOf("customer=4711", "Müller", 0)).as("its properties rule it out").isEmpty();
+    }
+
+    private String problemOf(String property, String body, int matches) {
+        MessageQuery query = MessageQuery.ALL.withContent(property, body, "");
+        assertThat(list(query)).hasSize(matches);
+        return messages.page(query, "", FailedMessages.MAX_PAGE_SIZE, OPERATOR).search().orElseThrow().problem();
     }
 
     private static MQMessage littleEndian(int ccsid, Charset ofFolders, String... folders) {
