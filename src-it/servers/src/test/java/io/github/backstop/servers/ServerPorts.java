@@ -23,6 +23,8 @@ import javax.management.remote.JMXServiceURL;
  * server needs a setting for it.
  */
 final class ServerPorts implements AutoCloseable {
+    /** The column of a finding. */
+    private static final int REMEDY = 4;
 
     private final JMXConnector connector;
     private final MBeanServerConnection beans;
@@ -65,7 +67,7 @@ final class ServerPorts implements AutoCloseable {
     List<String> fixes(String port) throws IOException, JMException {
         String[][] findings = (String[][]) beans.invoke(
                 new ObjectName("io.github.backstop:type=Check,name=" + ObjectName.quote(port)), "check", null, null);
-        return Stream.of(findings).map(row -> row[row.length - 1]).toList();
+        return Stream.of(findings).map(row -> row[REMEDY]).toList();
     }
 
     /** Returns every port of the server. */
