@@ -106,7 +106,7 @@ public class MeteredBean implements MessageListener {
 
     private static void replyWithProducer(ConnectionFactory factory) throws JMSException {
         try (Connection connection = factory.createConnection()) {
-            Session session = connection.createSession();
+            Session session = connection.createSession(false, Session.AUTO_ACKNOWLEDGE);
             session.createProducer(session.createQueue("REPLIES")).send(session.createTextMessage("done"));
         }
     }
