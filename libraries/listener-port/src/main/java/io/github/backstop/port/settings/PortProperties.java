@@ -182,7 +182,7 @@ public final class PortProperties {
             .of("hungDeliveryThreshold", Integer.class, 600, "How long a delivery may run before it is reported as "
                     + "hung, with its message and thread. 0: never.")
             .withAllowed(AllowedValues.range(0, 86_400)).withUnit("seconds")
-            .withInteraction("The delivery is not interrupted. Health is DOWN while all sessions of a bean hang.");
+            .withInteraction("The delivery is not interrupted. The port is stalled while all sessions of a bean hang.");
 
     public static final PropertyDefinition<Boolean> STOP_BEFORE_DELIVERY = PropertyDefinition
             .of("stopBeforeDelivery", Boolean.class, false, "Whether the port stops without calling the bean when a "
