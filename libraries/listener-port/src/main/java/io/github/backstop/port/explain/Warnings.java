@@ -100,13 +100,12 @@ final class Warnings {
     private void places() {
         Places places = situation.places(rule);
         if (places.backoutQueue().isEmpty()) {
-            add(Kind.NO_BACKOUT_QUEUE, "there is no backout queue, so the message goes to the dead-letter queue, or is "
-                    + "discarded if it has MQRO_DISCARD_MSG", situation.isWrapped()
-                    ? "set backoutRequeueQueue" : alter + "BOQNAME('...')");
+            add(Kind.NO_BACKOUT_QUEUE, "there is no backout queue, " + withoutBackoutQueue(),
+                    situation.isWrapped() ? "set backoutRequeueQueue" : alter + "BOQNAME('...')");
         }
         if (places.deadLetterQueue().isEmpty()) {
             boolean keepsAll = situation.isNonAsf() || situation.mode().keepsUnmovableMessages();
-            add(Kind.NO_DEAD_LETTER_QUEUE, "there is no dead-letter queue: a message that the backout queue refuses "
+            add(Kind.NO_DEAD_LETTER_QUEUE, "there is no dead-letter queue: a message that no backout queue accepts "
                     + "stops the port" + (keepsAll ? "" : ", or is lost if it is not persistent"),
                     situation.isWrapped() ? "set deadLetterQueue" : "ALTER QMGR DEADQ('SYSTEM.DEAD.LETTER.QUEUE')");
         }
@@ -120,6 +119,29 @@ final class Warnings {
         refuses("backout queue", places.backoutQueue(), situation.get(SituationProperties.BACKOUT_QUEUE_REASON));
         refuses("dead-letter queue", places.deadLetterQueue(),
                 situation.get(SituationProperties.DEAD_LETTER_QUEUE_REASON));
+    }
+
+    private String withoutBackoutQueue() {
+        return switch (move().kind()) {
+            case NO_PLACE -> "and no other queue accepts the message, so it stops the port";
+            case DISCARDED -> "so the message is discarded";
+            default -> "so the message goes to the dead-letter queue, or is discarded if it has MQRO_DISCARD_MSG";
+        };
+    }
+
+    /** Returns how a move ends, by the forecast's own rules, so that no warning contradicts the forecast. */
+    private Ending move() {
+        return new Endings(situation).moved(rule, rule.threshold(), false, "the port");
+    }
+
+    /** Ends a risk that begins with a condition. Where no queue accepts a message, the risk comes with the queue. */
+    private String movesInOutage(String messages, String port) {
+        Ending move = move();
+        return switch (move.kind()) {
+            case NO_PLACE -> messages + " will be moved too, once there is a queue that accepts them";
+            case DISCARDED -> port + " and " + messages + " are discarded";
+            default -> port + " and " + messages + " are moved to " + move.queue();
+        };
     }
 
     private void refuses(String kind, String name, int reason) {
@@ -159,8 +181,8 @@ final class Warnings {
     private void outage() {
         int threshold = situation.threshold();
         if (holds(Risk.OUTAGE_MOVES_ALL)) {
-            add(Kind.OUTAGE_MOVES_ALL, "if every delivery fails, as when a database is down, the port keeps running "
-                    + "and all waiting messages are moved to " + named(rule.backoutQueue()), useRetryFor()
+            add(Kind.OUTAGE_MOVES_ALL, "if every delivery fails, as when a database is down, "
+                    + movesInOutage("all waiting messages", "the port keeps running"), useRetryFor()
                     + "; or set outageDetection=true to pause the port in an outage; or maxSequentialDeliveryFailures "
                     + "above " + threshold + " to stop it, and halfOpenAfter to restart it automatically");
         }
@@ -170,8 +192,7 @@ final class Warnings {
         }
         if (holds(Risk.PARTIAL_OUTAGE_MOVES)) {
             add(Kind.PARTIAL_OUTAGE_MOVES, "if only some messages need a service that is down, the others succeed, so "
-                    + "the port does not stay paused and good messages are moved to " + named(rule.backoutQueue()),
-                    useRetryFor());
+                    + movesInOutage("good messages", "the port does not stay paused"), useRetryFor());
         }
     }
 
@@ -204,7 +225,10 @@ final class Warnings {
         found.add(new Warning(kind, text, remedy));
     }
 
-    private static String named(String queue) {
-        return queue.isEmpty() ? "the dead-letter queue" : queue;
+    private String named(String queue) {
+        if (!queue.isEmpty()) {
+            return queue;
+        }
+        return situation.places(rule).deadLetterQueue().isEmpty() ? "no queue" : "the dead-letter queue";
     }
 }

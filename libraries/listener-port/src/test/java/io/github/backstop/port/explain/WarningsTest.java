@@ -8,10 +8,12 @@ import io.github.backstop.port.settings.InvalidPropertyException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Each bad combination is told, and a good one is not. */
 class WarningsTest {
@@ -67,6 +69,36 @@ class WarningsTest {
         "backoutThreshold=3, ''"})
     void eachBadCombinationIsNamed(String changes, String expected) {
         assertThat(String.join(" ", kinds(changes))).isEqualTo(expected);
+    }
+
+    @ParameterizedTest
+    @MethodSource("places")
+    void warningsAgreeWithTheForecast(String changes) {
+        Explanation explanation = explain("maxSequentialDeliveryFailures=-1 " + changes);
+        Ending ending = explanation.rounds().get(0).ending();
+        String risks = explanation.warnings().stream().map(Warning::text).collect(Collectors.joining("\n"));
+
+        if (ending.kind() == Ending.Kind.NO_PLACE) {
+            assertThat(risks).doesNotContain("goes to", "keeps running", "are moved", "discarded");
+        } else if (ending.kind() == Ending.Kind.DISCARDED) {
+            assertThat(risks).contains("are discarded").doesNotContain("goes to", "are moved");
+        } else {
+            assertThat(risks).contains("are moved to " + ending.queue());
+        }
+    }
+
+    static Stream<String> places() {
+        return Stream.of("BOQNAME=", "BOQNAME=B", "backoutQueueReason=2053")
+                .flatMap(first -> Stream.of(" DEADQ=", " DEADQ=D", " deadLetterQueueReason=2051").map(first::concat))
+                .flatMap(queues -> Stream.of("", " persistent=false", " discard=true", " outageDetection=true")
+                        .map(queues::concat));
+    }
+
+    @Test
+    void withoutAnyQueueTheFirstWarningAsksForABackoutQueue() {
+        assertThat(explain("BOQNAME= DEADQ=").warnings().get(0).line()).isEqualTo("NO_BACKOUT_QUEUE: there is no "
+                + "backout queue, and no other queue accepts the message, so it stops the port; "
+                + "ALTER QLOCAL('ORDERS') BOQNAME('...')");
     }
 
     @Test

@@ -43,7 +43,7 @@ record PortChecks(MQQueueManager manager, Map<String, String> given, AuthorityCh
     private static final Set<String> ERRORS = Set.of(Rule.REFUSED.name(), Kind.NEVER_STOPS.name());
 
     /** @param name as the port gives it, which may be an alias of the queue */
-    void run(String name, QueueAttributes queue) throws MQException {
+    void run(String name, QueueAttributes queue, String deadLetterQueue) throws MQException {
         String subject = "queue " + name;
         Map<String, String> values = new LinkedHashMap<>(given);
         if (authorities.requires(Feature.OUTAGE_DETECTION)) {
@@ -52,6 +52,7 @@ record PortChecks(MQQueueManager manager, Map<String, String> given, AuthorityCh
         values.put(SituationProperties.QUEUE.name(), queue.name());
         values.put(SituationProperties.BOTHRESH.name(), String.valueOf(queue.threshold()));
         values.put(SituationProperties.BOQNAME.name(), queue.backoutQueue());
+        values.put(SituationProperties.DEADQ.name(), deadLetterQueue);
         Situation situation = Situation.of(values);
         PortSettings settings = situation.settings();
         List<Finding> found = new ArrayList<>();

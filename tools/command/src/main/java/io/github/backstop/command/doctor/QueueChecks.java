@@ -56,7 +56,7 @@ final class QueueChecks {
                     report.accept(Finding.warning(subject, "it " + fill.text() + "; " + QueueFill.DANGER,
                             enlarge(queue)));
                 }
-                ports.run(name, queue);
+                ports.run(name, queue, deadLetterQueue);
                 backoutQueue(subject, queue, deadLetterQueue);
                 if (authorities.checks(Feature.ACTIONS)) {
                     trashQueue(TrashName.of(name), queue);
