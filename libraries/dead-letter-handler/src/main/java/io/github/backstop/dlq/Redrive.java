@@ -93,6 +93,9 @@ public final class Redrive {
                 }
             }
         }
+        if (order.dryRun() && progress.matched() == order.most()) {
+            progress = progress.outOf(there); // where the limit happened to be reached tells an operator nothing
+        }
     }
 
     private boolean matches(Letter letter) {

@@ -7,7 +7,7 @@ import io.github.backstop.port.internal.redrive.RedriveMessage;
  * How far a redrive has come.
  *
  * @param state       what it does
- * @param seen        messages looked at
+ * @param seen        messages looked at; of a dry run that has reached its limit, all on the queue
  * @param matched     of them, those that are to go back
  * @param redriven    those that have gone back; of a dry run, those that would be tried
  * @param refused     those that their queue did not take: they are where they were
@@ -26,6 +26,10 @@ public record RedriveProgress(State state, int seen, int matched, int redriven, 
 
     RedriveProgress looked(boolean matches) {
         return new RedriveProgress(state, seen + 1, matches ? matched + 1 : matched, redriven, refused, lastRefusal);
+    }
+
+    RedriveProgress outOf(int all) {
+        return new RedriveProgress(state, all, matched, redriven, refused, lastRefusal);
     }
 
     RedriveProgress moved() {

@@ -83,11 +83,11 @@ class QueueWorkTest {
     void argumentsWithoutEffectAreRefused() throws Exception {
         site.dead(twin("A"));
 
-        assertThatThrownBy(() -> managed.workOn("delete", "DLQ", "", ID, 3, 0, "", "")).hasMessageContaining("most");
+        assertThatThrownBy(() -> managed.workOn("delete", "DLQ", "", ID, 3, 0, "", "")).hasMessageContaining("limit");
         assertThatThrownBy(() -> managed.workOn("delete", "DLQ", "", "", 1, 9, "", "")).hasMessageContaining("body");
         assertThatThrownBy(() -> managed.workOn("delete", "DLQ", "", "", 1, 0, "x", "")).hasMessageContaining("input");
         assertThatThrownBy(() -> managed.workOn("import", "DLQ", "", ID, 0, 0, "", "")).hasMessageContaining("effect");
-        assertThatThrownBy(() -> managed.redrive("", ID, 0, 5, false, "")).hasMessageContaining("perSecond");
+        assertThatThrownBy(() -> managed.redrive("", ID, 0, 5, false, "")).hasMessageContaining("rate");
         assertThatThrownBy(() -> managed.handle("INPUTQM(PARIS)\nACTION(DISCARD)", "")).hasMessageContaining("PARIS");
         assertThat(site.depth("DLQ")).isOne();
     }

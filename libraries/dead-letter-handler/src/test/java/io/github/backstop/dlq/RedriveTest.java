@@ -57,6 +57,16 @@ class RedriveTest {
     }
 
     @Test
+    void aDryRunWithALimitCountsAgainstTheWholeQueue() throws MQException {
+        for (int i = 0; i < 10; i++) {
+            site.dead(Dead.to(i % 2 == 0 ? "A" : "B"));
+        }
+
+        assertThat(run("DESTQ(B)", 2, true).text(true)).isEqualTo("2 of 10 messages would be sent back");
+        assertThat(run("DESTQ(B)", 0, true).text(true)).isEqualTo("5 of 10 messages would be sent back");
+    }
+
+    @Test
     void aDryRunTellsAndChangesNothing() throws MQException {
         site.dead(Dead.to("A")).dead(Dead.to("B"));
         RedriveProgress told = run("", 0, true);

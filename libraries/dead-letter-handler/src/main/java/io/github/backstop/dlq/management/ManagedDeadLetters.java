@@ -83,7 +83,7 @@ public final class ManagedDeadLetters implements DeadLetterQueueMXBean {
     @Override
     public OpenDeadLetter[] browse(String filter, int most) {
         if (most < 1 || most > MOST) {
-            throw new IllegalArgumentException("most " + most + ": 1 to " + MOST + " is allowed");
+            throw new IllegalArgumentException("a limit of " + most + " messages: 1 to " + MOST + " is allowed");
         }
         Pattern pattern = RedriveOrder.of(filter, "", 0, 0, true).filter();
         Predicate<Letter> wanted = letter -> letter.header().isPresent() && pattern.matches(letter.facts());
@@ -95,7 +95,7 @@ public final class ManagedDeadLetters implements DeadLetterQueueMXBean {
     @Override
     public String show(String messageId, int body) {
         if (messageId == null || messageId.isBlank()) {
-            throw new IllegalArgumentException("messageId: a message id is required");
+            throw new IllegalArgumentException("a message id is required");
         }
         return on((manager, queue) -> OperatorsWork.shown(manager, QueueWork.of("browse", queue, "", messageId, 1,
                 body)));
