@@ -31,10 +31,13 @@
         <p class="notice bad" data-key="interrupted">Server <bdi>${status.server()}</bdi> stopped while it ran this job.
           No message is lost, and a resume handles none twice.</p>
       @endif
-      @if(job.newFailures() > 0)
+      @if(!job.newFailures().isEmpty())
         <p id="new-failures" class="notice warn" data-key="new-failures">
-          <a href="${job.newFailuresHref()}">${Format.count(job.newFailures(), "message")} failed</a>
-          since this job started. Check whether the resent messages failed again.
+          @for(JobPage.NewFailures failed : job.newFailures())
+            <a href="${failed.href()}">${Format.count(failed.count(), "message")} failed</a>
+            on <bdi>${Format.or(failed.port(), "any port")}</bdi> since this job started.
+          @endfor
+          Check whether the resent messages failed again.
         </p>
       @endif
       <div class="card padded stack ${job.tone()}">
@@ -47,9 +50,13 @@
           @if(job.followsMessages())
             <div><dt>Processed</dt><dd id="processed">${Format.number(status.processed())}</dd></div>
             <div><dt>Failed again</dt><dd id="failed-again">${Format.number(status.failedAgain())}</dd></div>
-            <div><dt>Waiting at last check</dt><dd id="waiting">${Format.number(status.waiting())}</dd></div>
+            <div><dt>Waiting</dt><dd id="waiting">${Format.number(status.waiting())}</dd></div>
           @endif
         </dl>
+        @if(status.waiting() > 0 && status.checkedAt().isPresent())
+          <p id="checked" class="quiet" data-key="checked">Processed, failed again and waiting are as of the job's last
+            check, @template.part.time(status.checkedAt().get()). What has happened since is on the port's page.</p>
+        @endif
         @if(!status.note().isEmpty())<p class="notice">${status.note()}</p>@endif
         <dl class="facts">
           @if(!job.ports().isEmpty())

@@ -25,10 +25,11 @@ import java.util.Optional;
  * @param undoneBy    the latest job that was to undo this delete; usually empty
  * @param complete    whether it has ended, has acted on each of its messages, and has left nothing out
  * @param confirm     of a dry run: the code that confirms exactly its messages
+ * @param checkedAt of a resend: when it last looked what has become of its messages
  */
 public record JobStatus(String id, Action action, boolean dryRun, String operator, JobState state,
         int total, int done, int gone, int refused, Map<String, Integer> targets, String note, Instant started,
         Optional<Instant> ended, int processed, int failedAgain, int waiting, String server, List<String> ports,
         boolean resumable, Optional<Instant> undoUntil, Optional<Instant> keptUntil, String undoneBy, boolean complete,
-        String confirm) {
+        String confirm, Optional<Instant> checkedAt) {
 }

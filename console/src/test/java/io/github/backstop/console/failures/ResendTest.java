@@ -46,7 +46,7 @@ class ResendTest extends Incident {
 
         assertThat(job.state()).isEqualTo(JobState.STOPPED);
         assertThat(job.done()).isBetween(5, 10);
-        assertThat(job.note()).contains("failed again");
+        assertThat(job.note()).startsWith("At least ").contains("failed again");
         awaitDepth("BOQ", 40);
         assertThat(bodies("BOQ")).doesNotHaveDuplicates();
     }
@@ -146,6 +146,7 @@ class ResendTest extends Incident {
 
         assertThat(end(job).note()).contains("without that check");
         assertThat(jobs.status(job.id()).waiting()).isEqualTo(25);
+        assertThat(jobs.status(job.id()).checkedAt()).isPresent();
         assertThat(bodies("ORDERS")).isEqualTo(before);
     }
 

@@ -16,6 +16,7 @@ import io.github.backstop.fleet.internal.queues.SessionGroup;
 import io.github.backstop.fleet.internal.queues.Transfer;
 import io.github.backstop.fleet.internal.queues.TransferResult;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -51,6 +52,7 @@ final class BulkJob implements Runnable {
     private final boolean continued;
     private volatile boolean cancelled;
     private volatile JobPosition saved;
+    private volatile Instant savedAt;
 
     BulkJob(JobDefinition job, JobPosition from, String operator, String opening, JobLog log, JobContext context) {
         this.job = job;
@@ -58,6 +60,7 @@ final class BulkJob implements Runnable {
         this.context = context;
         indexer = context.indexer();
         saved = from;
+        savedAt = indexer.now();
         continued = from.announcedUntil() > 0;
         progress = new JobProgress(job, from, operator);
         progress.audit(opening);
@@ -66,7 +69,7 @@ final class BulkJob implements Runnable {
     }
 
     JobStatus status() {
-        return job.status(saved, context.journal().database().serverName(), log.isStored());
+        return job.status(saved, savedAt, context.journal().database().serverName(), log.isStored());
     }
 
     boolean isRunning() {
@@ -222,6 +225,9 @@ final class BulkJob implements Runnable {
                 followers.values().forEach(ResendFollower::lookIfDue);
                 saveNews();
             }
+            if (status().waiting() > 0) {
+                save(List.of()); // the time of the last look, at which these still waited
+            }
         } catch (PortRefusedException queueUnreachable) {
             saveNews(); // the rest stay counted as waiting
         }
@@ -321,6 +327,7 @@ final class BulkJob implements Runnable {
             throw new LeaseLostException();
         }
         saved = checkpoint.position();
+        savedAt = indexer.now();
     }
 
     /** Waits out an outage of the database, also after a cancel: else another server would go on with the job. */

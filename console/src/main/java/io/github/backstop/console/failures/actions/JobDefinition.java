@@ -96,12 +96,12 @@ record JobDefinition(String id, Action action, boolean dryRun, String operator, 
         return (action == Action.UNDO ? "an " : "a ") + name();
     }
 
-    JobStatus status(JobPosition at, String server, boolean stored) {
-        return status(at, server, stored, "", false);
+    JobStatus status(JobPosition at, Instant saved, String server, boolean stored) {
+        return status(at, saved, server, stored, "", false);
     }
 
     /** @param undone whether the job {@code undoneBy} is under way, or has brought every message back */
-    JobStatus status(JobPosition at, String server, boolean stored, String undoneBy, boolean undone) {
+    JobStatus status(JobPosition at, Instant saved, String server, boolean stored, String undoneBy, boolean undone) {
         boolean unfinished = at.state() != JobState.RUNNING && at.done() + at.gone() + at.refused() < total;
         boolean complete = at.state() == JobState.DONE && at.done() == total && leftOut.isEmpty();
         String note = (leftOut + ' ' + at.note()).strip();
@@ -110,6 +110,6 @@ record JobDefinition(String id, Action action, boolean dryRun, String operator, 
                 isResend() ? at.done() - at.processed() - at.failedAgain() : 0, server, ports,
                 stored && (unfinished || at.state() == JobState.INTERRUPTED),
                 at.keptUntil().filter(until -> action == Action.DELETE && !undone), at.keptUntil(), undoneBy,
-                complete, code);
+                complete, code, isResend() ? Optional.of(saved) : Optional.empty());
     }
 }

@@ -245,7 +245,9 @@ final class ResendFollower {
 
     private void stop(String which) {
         if (mayStop && verdict.isEmpty()) {
-            verdict = Optional.of(which + " messages resent to " + target + " failed again. The rest were not resent.");
+            // The others that are on their way may fail after the stop.
+            verdict = Optional.of("At least " + which + " messages resent to " + target + " failed again. The rest "
+                    + "were not resent.");
         }
     }
 }

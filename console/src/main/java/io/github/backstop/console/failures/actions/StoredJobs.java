@@ -46,7 +46,7 @@ final class StoredJobs {
         }
 
         JobStatus status() {
-            return definition.status(position, server, true, undoneBy, undone);
+            return definition.status(position, renewed, server, true, undoneBy, undone);
         }
     }
 

@@ -16,19 +16,28 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
+import java.util.NoSuchElementException;
+import java.util.Optional;
 
 /**
  * A bulk job in words.
  *
- * @param newFailures messages of any port that have failed since a resend started; 0 for other jobs and in the list
+ * @param newFailures on the ports of a resend; empty for other jobs and in the list
  */
-public record JobPage(Visit visit, JobStatus status, long newFailures, Map<String, String> targetNames) {
+public record JobPage(Visit visit, JobStatus status, List<NewFailures> newFailures, Map<String, String> targetNames) {
 
     private static final Duration WATCH_AFTER_RESEND = Duration.ofMinutes(5);
 
+    /**
+     * The messages that have failed since a resend started.
+     *
+     * @param port empty for all ports
+     */
+    public record NewFailures(String port, long count, String href) { }
+
     static JobPage withNewFailures(Visit visit, JobStatus status, FailedMessages messages, Fleet fleet) {
-        return new JobPage(visit, status, isResend(status) && visit.caller().sees(port(visit, status))
-                ? messages.page(failedSince(visit, status).query(), "", 1, visit.requester()).total() : 0,
+        return new JobPage(visit, status, watchedPorts(visit, status).stream()
+                .flatMap(port -> failedSince(status.started(), port, visit, messages).stream()).toList(),
                 TargetNames.of(status.targets().keySet(), fleet));
     }
 
@@ -63,6 +72,8 @@ public record JobPage(Visit visit, JobStatus status, long newFailures, Map<Strin
         String state = Format.label(status.state().name());
         if (status.refused() > 0) {
             return state + ", " + Format.number(status.refused()) + " refused";
+        } else if (status.state() == JobState.DONE && status.failedAgain() > 0) {
+            return state + ", " + Format.number(status.failedAgain()) + " failed again";
         }
         return status.state() == JobState.DONE && !status.complete() ? state + ", incomplete" : state;
     }
@@ -110,23 +121,29 @@ public record JobPage(Visit visit, JobStatus status, long newFailures, Map<Strin
         return Link.to("job").with("id", status.id()).href();
     }
 
-    public String newFailuresHref() {
-        return failedSince(visit, status).link().href();
-    }
-
     private static boolean isResend(JobStatus status) {
         return status.action() == Action.RESEND && !status.dryRun();
     }
 
-    /** A user who does not see all ports is told only of the job's port. */
-    private static String port(Visit visit, JobStatus status) {
-        return !visit.caller().sees(PortRoles.ALL) && status.ports().size() == 1 ? status.ports().get(0)
-                : PortRoles.ALL;
+    /** A message of unknown origin may fail again on any port. */
+    private static List<String> watchedPorts(Visit visit, JobStatus status) {
+        if (!isResend(status)) {
+            return List.of();
+        } else if (status.ports().contains("") && visit.caller().sees(PortRoles.ALL)) {
+            return List.of(PortRoles.ALL);
+        }
+        return status.ports().stream().filter(visit.caller()::sees).toList();
     }
 
-    private static Criteria failedSince(Visit visit, JobStatus status) {
+    private static Optional<NewFailures> failedSince(Instant start, String port, Visit visit, FailedMessages messages) {
         // failures are recorded to the millisecond
-        return new Criteria(Link.to("messages").with("port", port(visit, status))
-                .with("from", status.started().truncatedTo(ChronoUnit.MILLIS).toString()));
+        Criteria since = new Criteria(Link.to("messages").with("port", port)
+                .with("from", start.truncatedTo(ChronoUnit.MILLIS).toString()));
+        try {
+            long count = messages.page(since.query(), "", 1, visit.requester()).total();
+            return count == 0 ? Optional.empty() : Optional.of(new NewFailures(port, count, since.link().href()));
+        } catch (NoSuchElementException portHasGone) {
+            return Optional.empty();
+        }
     }
 }

@@ -67,8 +67,8 @@ public class JobsServlet extends ViewServlet {
 
     private Recent recent(Visit visit) {
         RecentJobs recent = PortGuard.visibleJobs(jobs, visit.caller());
-        return new Recent(visit, recent.jobs().stream().map(job -> new JobPage(visit, job, 0, Map.of())).toList(),
-                recent.problem());
+        return new Recent(visit, recent.jobs().stream().map(job -> new JobPage(visit, job, List.of(), Map.of()))
+                .toList(), recent.problem());
     }
 
     private Confirmation confirmation(Visit visit) {
