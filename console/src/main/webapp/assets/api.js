@@ -8,7 +8,11 @@ export async function post(path, body) {
   try {
     const response = await fetch(url(`api/${path}`), {
       method: "POST",
-      headers: { "X-Backstop-Token": document.getElementById("main").dataset.token, Accept: "application/json" },
+      headers: {
+        "X-Backstop-Token": document.getElementById("main").dataset.token,
+        "X-Backstop-Audience": "page",
+        Accept: "application/json",
+      },
       body,
     });
     if (response.status === 401) return { ok: false, message: "Your session has ended. Reload the page to log in." };

@@ -7,7 +7,7 @@ export async function postKeeping(verb, path, body) {
   const answer = await post(path, body);
   const permanently = answer.noTrash && await confirmed({
     title: `${verb} permanently?`,
-    text: `${answer.message.replace(/ To do without the trash.*/, "")} Without the trash, nothing can be brought back.`,
+    text: `${answer.message} Without the trash, nothing can be brought back.`,
     yes: `${verb} permanently`,
   });
   if (!permanently) return answer;

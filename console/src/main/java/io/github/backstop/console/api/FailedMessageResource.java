@@ -18,6 +18,7 @@ import io.github.backstop.console.failures.Requester;
 import io.github.backstop.console.failures.Selection;
 import io.github.backstop.console.privacy.Originals;
 import io.github.backstop.console.security.Caller;
+import io.github.backstop.console.text.Wording;
 import io.github.backstop.fleet.internal.member.Fleet;
 import io.github.backstop.fleet.internal.queues.MessageContent;
 import jakarta.enterprise.context.RequestScoped;
@@ -193,13 +194,14 @@ public class FailedMessageResource {
         String type = Objects.requireNonNullElse(request.getHeader(HttpHeaders.CONTENT_TYPE), "");
         byte[] edited = RequestText.bytes(body, MessageContents.MAX_BODY_BYTES, "export and import the message");
         boolean text = type.startsWith(MediaType.TEXT_PLAIN);
-        if (edited.length == 0 || !(text || type.startsWith(MediaType.APPLICATION_OCTET_STREAM))) {
-            throw new IllegalArgumentException("send the new body as text/plain or application/octet-stream; it must "
-                    + "not be empty");
+        if (edited.length == 0) {
+            throw new IllegalArgumentException("The new body must not be empty.");
+        } else if (!text && !type.startsWith(MediaType.APPLICATION_OCTET_STREAM)) {
+            throw new IllegalArgumentException("send the new body as text/plain or application/octet-stream");
         }
         if (text) {
             edited = TextBody.toStored(RequestText.decode(edited, request, StandardCharsets.UTF_8,
-                            ", or send its bytes as they are, with --binary or as application/octet-stream"),
+                            Wording.of(", or send its bytes as they are, %s", TextBody.AS_BYTES)),
                     bytes -> read(id, bytes).content(), convert);
         }
         BulkJobs.Edited sent = jobs.editAndResend(ParameterCheck.required("id", id), edited, target, permanently,

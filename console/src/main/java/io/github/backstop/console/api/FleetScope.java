@@ -2,7 +2,8 @@
 package io.github.backstop.console.api;
 
 import io.github.backstop.console.api.http.ProgressHeaders;
-import io.github.backstop.fleet.internal.jmx.PortRefusedException;
+import io.github.backstop.console.text.RefusedRequestException;
+import io.github.backstop.console.text.Wording;
 import io.github.backstop.fleet.internal.member.Fleet;
 import io.github.backstop.fleet.internal.member.FleetServer;
 import io.github.backstop.fleet.internal.member.FleetView;
@@ -11,6 +12,11 @@ import java.util.Locale;
 
 /** Behind a proxy, a caller cannot tell which server it has reached. So answers name it, and actions need a scope. */
 final class FleetScope {
+
+    private static final Wording ALL_SERVERS = with("scope=fleet", "--fleet");
+    private static final Wording ONE_SERVER = with("server=NAME", "--server NAME");
+    private static final Wording THIS_SERVER = new Wording(", with scope=server", ", with --this-server", "");
+    private static final Wording RELOAD = new Wording("", "", " Reload the page to choose.");
 
     private FleetScope() {
     }
@@ -38,9 +44,10 @@ final class FleetScope {
             return;
         }
         String word = verb.name().toLowerCase(Locale.ROOT);
-        throw new PortRefusedException("Nothing was changed. There are " + count(view) + " servers, so say where to "
-                + word + ": on all with " + word + "-everywhere, on one with --server NAME (server=NAME), or on "
-                + view.self() + ", which has answered, with --this-server (scope=server).");
+        Wording everywhere = with(word + "-everywhere", word + "-everywhere");
+        throw new RefusedRequestException("Nothing was changed. There are %d servers, so say where to %s: on all%s, "
+                + "on one%s, or on %s, which has answered%s.%s", count(view), word, everywhere, ONE_SERVER, view.self(),
+                THIS_SERVER, RELOAD);
     }
 
     /**
@@ -51,10 +58,14 @@ final class FleetScope {
     static void requireForSelection(Fleet fleet, boolean all) {
         FleetView view = fleet.lastKnownServers();
         if (count(view) > 1 && (all || !fleet.hasEveryPort())) {
-            throw new PortRefusedException("Nothing was done. There are " + count(view) + " servers, so say whose "
-                    + "ports are meant: those of all with --fleet (scope=fleet), or those of " + view.self()
-                    + ", which has answered, with --this-server (scope=server).");
+            throw new RefusedRequestException("Nothing was done. There are %d servers, so say whose ports are meant: "
+                    + "those of all%s, or those of %s, which has answered%s.%s", count(view), ALL_SERVERS, view.self(),
+                    THIS_SERVER, RELOAD);
         }
+    }
+
+    private static Wording with(String parameter, String option) {
+        return new Wording(" with " + parameter, " with " + option, "");
     }
 
     /** A server that has gone counts, because it may still consume, unless it has been started again. */

@@ -1,12 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.console.api;
 
+import static io.github.backstop.console.text.Wording.parameter;
+
 import io.github.backstop.console.api.http.Accepts;
 import io.github.backstop.console.api.http.ErrorMapper;
+import io.github.backstop.console.api.http.ParameterCheck;
 import io.github.backstop.console.api.http.PortAudit;
 import io.github.backstop.console.api.http.ProgressHeaders;
 import io.github.backstop.console.api.http.ValueRule;
 import io.github.backstop.console.api.model.Message;
+import io.github.backstop.console.text.InvalidRequestException;
+import io.github.backstop.console.text.Wording;
 import io.github.backstop.fleet.internal.jmx.NoSuchPortException;
 import io.github.backstop.fleet.internal.jmx.PortRefusedException;
 import io.github.backstop.fleet.internal.member.CommandOutcome;
@@ -135,7 +140,7 @@ public class PortControlResource {
             @Parameter(description = "A name or id from fleet/servers. Default: all servers.") @QueryParam("server")
             @Accepts(ValueRule.TEXT) String server) {
         if (port == null) {
-            throw new IllegalArgumentException("parameter 'port' is required");
+            throw ParameterCheck.missing("port");
         }
         return new PortAudit(request, port, "apply" + (server == null ? "" : " on " + server)).run(operator -> {
             RollingApply apply = new RollingApply(fleet, port, operator);
@@ -151,7 +156,8 @@ public class PortControlResource {
 
     private void requireOneScope(PortCommand verb, boolean otherwiseGiven, String scope) {
         if (otherwiseGiven && scope != null) {
-            throw new IllegalArgumentException("scope has no effect beside server or everywhere");
+            throw new InvalidRequestException("%s has no effect beside %s or %s", parameter("scope"),
+                    parameter("server"), parameter("everywhere"));
         } else if (!otherwiseGiven && scope == null) {
             FleetScope.requireForPort(fleet, verb);
         }
@@ -167,7 +173,7 @@ public class PortControlResource {
 
     private Response changeEach(PortCommand verb, List<String> names, boolean everywhere, String scope) {
         if (names.isEmpty()) {
-            throw new IllegalArgumentException("parameter 'port' is required");
+            throw ParameterCheck.missing("port");
         }
         requireOneScope(verb, everywhere, scope);
         Set<String> known = new HashSet<>(ports.names());

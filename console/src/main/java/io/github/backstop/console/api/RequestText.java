@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.console.api;
 
+import io.github.backstop.console.text.InvalidRequestException;
+import io.github.backstop.console.text.Wording;
 import io.github.backstop.fleet.internal.jmx.PortRefusedException;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.core.HttpHeaders;
@@ -28,9 +30,9 @@ final class RequestText {
     /**
      * Refuses bytes that are invalid in the request's charset: replacing them would change a message.
      *
-     * @param otherCure ends the refusal; may be empty
+     * @param otherCure a text or a {@link Wording} that ends the refusal; may be empty
      */
-    static String decode(byte[] bytes, HttpServletRequest request, Charset byDefault, String otherCure) {
+    static String decode(byte[] bytes, HttpServletRequest request, Charset byDefault, Object otherCure) {
         String type = request.getHeader(HttpHeaders.CONTENT_TYPE);
         String name = type == null ? null : MediaType.valueOf(type).getParameters().get(MediaType.CHARSET_PARAMETER);
         if (name != null && !Charset.isSupported(name)) {
@@ -40,8 +42,8 @@ final class RequestText {
         try {
             return charset.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
         } catch (CharacterCodingException invalid) {
-            throw new IllegalArgumentException("the request's body is not valid " + charset + "; save the file as "
-                    + charset + otherCure, invalid);
+            throw new InvalidRequestException("the input is not valid %s; save the file as %s%s", charset, charset,
+                    otherCure);
         }
     }
 }

@@ -1,10 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.console.api;
 
+import static io.github.backstop.console.text.Wording.parameter;
+
 import io.github.backstop.console.api.http.Accepts;
 import io.github.backstop.console.api.http.ValueRule;
 import io.github.backstop.console.failures.MessageQuery;
 import io.github.backstop.console.failures.Selection;
+import io.github.backstop.console.text.InvalidRequestException;
+import io.github.backstop.console.text.Wording;
 import io.github.backstop.fleet.internal.member.Fleet;
 import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.QueryParam;
@@ -34,11 +38,11 @@ public class SelectionParameters extends QueryParameters {
     Selection selection(Fleet fleet) {
         boolean conditions = !query().inFleet(false).equals(MessageQuery.ALL);
         if (Stream.of(!ids.isEmpty(), conditions, all).filter(given -> given).count() != 1) {
-            throw new IllegalArgumentException("select messages in exactly one way: by id, by conditions such as "
-                    + "group, or all");
+            throw new InvalidRequestException("select messages in exactly one way: by id, by conditions such as %s, "
+                    + "or %s", parameter("group"), parameter("all"));
         }
         if (!ids.isEmpty() && asOf != null) {
-            throw new IllegalArgumentException("asOf has no effect on a selection by id");
+            throw new InvalidRequestException("%s has no effect on a selection by id", parameter("asOf"));
         }
         if (ids.isEmpty() && !hasScope() && query().port().isEmpty() && query().queue().isEmpty()) {
             FleetScope.requireForSelection(fleet, all);

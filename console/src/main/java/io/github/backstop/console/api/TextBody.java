@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.console.api;
 
+import io.github.backstop.console.text.InvalidRequestException;
+import io.github.backstop.console.text.Wording;
 import io.github.backstop.fleet.internal.jmx.PortRefusedException;
 import io.github.backstop.fleet.internal.queues.MessageContent;
 import java.nio.ByteBuffer;
@@ -14,6 +16,9 @@ import java.util.function.IntFunction;
 final class TextBody {
     private static final String MARK = "\ufeff";
     private static final int LONGEST_MARK = 4;
+
+    /** Says how to send a body without a conversion. */
+    static final Wording AS_BYTES = new Wording("as application/octet-stream", "with --binary", "by ticking the box");
 
     private TextBody() { }
 
@@ -46,9 +51,8 @@ final class TextBody {
         }
         byte[] stored = original.encode(text);
         if (!original.text() && !convert && !Arrays.equals(stored, text.getBytes(StandardCharsets.UTF_8))) {
-            throw new IllegalArgumentException("The message is not declared as text, and a conversion to its CCSID "
-                    + original.ccsid() + " would change the new body's bytes. Send them as they are, with --binary "
-                    + "or as application/octet-stream.");
+            throw new InvalidRequestException("The message is not declared as text, and a conversion to its CCSID %s "
+                    + "would change the new body's bytes. Send them as they are, %s.", original.ccsid(), AS_BYTES);
         }
         return stored;
     }

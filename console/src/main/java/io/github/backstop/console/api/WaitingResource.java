@@ -1,13 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.console.api;
 
+import static io.github.backstop.console.text.Wording.parameter;
+
 import io.github.backstop.console.api.http.Accepts;
+import io.github.backstop.console.api.http.ParameterCheck;
 import io.github.backstop.console.api.http.PortAudit;
 import io.github.backstop.console.api.http.ValueRule;
 import io.github.backstop.console.api.model.Message;
 import io.github.backstop.console.api.model.Waiting;
 import io.github.backstop.console.retrying.RetryingMessages;
 import io.github.backstop.console.security.Caller;
+import io.github.backstop.console.text.InvalidRequestException;
+import io.github.backstop.console.text.Wording;
 import io.github.backstop.fleet.internal.member.Fleet;
 import io.github.backstop.fleet.internal.ports.WaitingList;
 import io.github.backstop.port.internal.privacy.ViewerLimit;
@@ -88,13 +93,14 @@ public class WaitingResource {
     private Message endWait(boolean move, String port, String id, Optional<String> server, String cause, Instant asOf) {
         String verb = move ? "move" : "retry";
         if (id != null && (cause != null || asOf != null)) {
-            throw new IllegalArgumentException("cause and asOf do not apply to a selection by id");
+            throw new InvalidRequestException("%s and %s do not apply to a selection by id", parameter("cause"),
+                    parameter("asOf"));
         } else if (cause != null) {
             return new PortAudit(request, port, verb + " waiting messages with " + cause).run(operator ->
                     new RetryingMessages(fleet).endWait(port, server, cause,
                             Objects.requireNonNullElse(asOf, Instant.ofEpochMilli(Long.MAX_VALUE)), move, operator));
         }
-        String message = MessageIds.of(required("id or cause", id));
+        String message = MessageIds.of(required("id", id));
         return new PortAudit(request, port, verb + " waiting message " + message).run(operator -> {
             if (move) {
                 fleet.portsOf(server, port).moveWaiting(port, message, operator);
@@ -107,7 +113,7 @@ public class WaitingResource {
 
     private static String required(String name, String value) {
         if (value == null || value.isBlank()) {
-            throw new IllegalArgumentException(name + " is required");
+            throw ParameterCheck.missing(name);
         }
         return value;
     }

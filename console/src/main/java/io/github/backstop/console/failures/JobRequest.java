@@ -1,6 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.console.failures;
 
+import static io.github.backstop.console.text.Wording.parameter;
+
+import io.github.backstop.console.text.InvalidRequestException;
+import io.github.backstop.console.text.Wording;
 import io.github.backstop.fleet.internal.queues.Action;
 
 /**
@@ -21,20 +25,23 @@ public record JobRequest(Action action, Selection selection, String target, int 
     public JobRequest {
         target = target == null ? "" : target.strip();
         if (!target.matches("[\\w./%]{0,48}")) {
-            throw new IllegalArgumentException("target must be a queue name: up to 48 letters, digits and . _ / %");
+            throw new InvalidRequestException("%s must be a queue name: up to 48 letters, digits and . _ / %%",
+                    parameter("target"));
         }
         if (action == Action.DELETE && !target.isEmpty()) {
-            throw new IllegalArgumentException("target has no effect on a delete.");
+            throw new InvalidRequestException("%s has no effect on a delete.", parameter("target"));
         }
         origin = origin == null ? "" : origin.strip();
         if (!origin.isEmpty() && !target.isEmpty()) {
-            throw new IllegalArgumentException("Give either origin or target, not both.");
+            throw new InvalidRequestException("Give either %s or %s, not both.", parameter("origin"),
+                    parameter("target"));
         }
         if (most < 0) {
-            throw new IllegalArgumentException("most must be 0 or more.");
+            throw new InvalidRequestException("%s must be 0 or more.", parameter("most"));
         }
         if (!(perSecond >= 0 && perSecond <= MAX_PER_SECOND)) {
-            throw new IllegalArgumentException("perSecond must be from 0 (no limit) to " + MAX_PER_SECOND + ".");
+            throw new InvalidRequestException("%s must be from 0 (no limit) to %d.", parameter("perSecond"),
+                    MAX_PER_SECOND);
         }
     }
 

@@ -1,6 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.console.failures;
 
+import static io.github.backstop.console.text.Wording.parameter;
+
+import io.github.backstop.console.text.InvalidRequestException;
+import io.github.backstop.console.text.Wording;
+
 /**
  * Messages of any queue, read with a port's authority.
  *
@@ -13,10 +18,10 @@ public record QueueRange(String port, String queue, String messageId, int most) 
             throw new IllegalArgumentException("A queue is required.");
         }
         if (most < 0) {
-            throw new IllegalArgumentException("most must be 0 or more.");
+            throw new InvalidRequestException("%s must be 0 or more.", parameter("most"));
         }
         if (most > 1 && !messageId.isEmpty()) {
-            throw new IllegalArgumentException("most has no effect with a message id.");
+            throw new InvalidRequestException("%s has no effect with a message id.", parameter("most"));
         }
     }
 }

@@ -3,6 +3,8 @@ package io.github.backstop.console.security;
 
 import io.github.backstop.console.log.ConsoleMessage;
 import io.github.backstop.console.security.oidc.ProviderUnavailableException;
+import io.github.backstop.console.text.Audience;
+import io.github.backstop.console.text.Wording;
 import io.github.backstop.console.web.ApiAnswer;
 import io.github.backstop.fleet.internal.journal.Journal;
 import io.github.backstop.port.internal.environment.ServerProperties;
@@ -30,6 +32,13 @@ public class LoginFilter extends HttpFilter {
     private static final Set<String> HEALTH = Set.of("/health", "/health/ready");
     private static final Set<String> LIVENESS = Set.of("/health/live", "/health/started");
     private static final Set<String> PAGES = Set.of("", "/port", "/explain", "/dead-letters");
+    private static final Wording REFUSED = new Wording("refused:", "refused:", "Nothing was done, because");
+    private static final Wording NO_TOKEN = new Wording("the token of this session is missing (GET api/session returns "
+            + "it; send its cookie, and the token as header " + ConsoleSession.HEADER + ")",
+            "the console did not recognise the command's session; a proxy must pass on cookies and headers",
+            "this page is from an earlier login. Reload the page, and try again.");
+    private static final Wording NO_LOGIN = new Wording("log in first", "log in first",
+            "You are not logged in. Go back, and reload the page to log in.");
     private static final long serialVersionUID = 1L;
 
     @Inject
@@ -93,9 +102,9 @@ public class LoginFilter extends HttpFilter {
             return;
         }
         caller.get().sends(request);
-        Optional<String> refusal = refusal(request, caller.get(), path);
+        Optional<Wording> refusal = refusal(request, caller.get(), path);
         if (refusal.isPresent()) {
-            ApiAnswer.message(HttpServletResponse.SC_FORBIDDEN, refusal.get()).send(request, response);
+            ApiAnswer.refuse(request, response, HttpServletResponse.SC_FORBIDDEN, refusal.get());
         } else {
             chain.doFilter(request, response);
         }
@@ -108,7 +117,7 @@ public class LoginFilter extends HttpFilter {
                 || (request.getMethod().equals("GET") && ScrapeToken.opens(request));
     }
 
-    private static Optional<String> refusal(HttpServletRequest request, Caller caller, String path) {
+    private static Optional<Wording> refusal(HttpServletRequest request, Caller caller, String path) {
         boolean reads = request.getMethod().equals("GET") || request.getMethod().equals("HEAD");
         if (reads) {
             return Optional.empty();
@@ -118,23 +127,20 @@ public class LoginFilter extends HttpFilter {
         boolean cancelsSearch = what.matches("POST /api/searches/[\\w-]+/cancel");
         if (caller.roles().operator().isEmpty() && !logout && !cancelsSearch) {
             ConsoleMessage.NOT_ALLOWED.log(caller.at(request), what, Caller.OPERATOR_ROLE, Caller.OPERATOR_ROLE);
-            return Optional.of("the role " + Caller.OPERATOR_ROLE + " is required, and "
-                    + caller.user() + " does not have it");
+            return Optional.of(Wording.of("the role %s is required, and %s does not have it", Caller.OPERATOR_ROLE,
+                    caller.user()));
         }
         String token = logout ? request.getParameter("token") : request.getHeader(ConsoleSession.HEADER);
         ConsoleSession session = ConsoleSession.of(request);
-        Optional<String> objection = session.hasBearerToken() || session.accepts(token) ? SameOrigin.objection(request)
-                : Optional.of("the token of this session is missing (GET api/session returns it; send its cookie, and "
-                        + "the token as header " + ConsoleSession.HEADER + ")");
-        objection.ifPresent(why -> ConsoleMessage.FOREIGN_REQUEST.log(caller.at(request), what, why));
-        return objection.map(why -> "refused: " + why);
+        Optional<Wording> objection = session.hasBearerToken() || session.accepts(token)
+                ? SameOrigin.objection(request).map(why -> Wording.of("%s", why)) : Optional.of(NO_TOKEN);
+        objection.ifPresent(why -> ConsoleMessage.FOREIGN_REQUEST.log(caller.at(request), what, why.program()));
+        return objection.map(why -> Wording.of("%s %s", REFUSED, why));
     }
 
     private static void turnAway(HttpServletRequest request, HttpServletResponse response, String path)
             throws IOException {
-        // browsers offer XHTML when they navigate, but not when a script fetches part of a page
-        boolean navigates = String.valueOf(request.getHeader("Accept")).contains("application/xhtml+xml")
-                && !path.equals("/api") && !path.equals("/metrics");
+        boolean navigates = Audience.isNavigation(request) && !path.equals("/api") && !path.equals("/metrics");
         boolean bearer = ConsoleSession.of(request).hasBearerToken();
         if (request.getMethod().equals("GET") && !bearer && (navigates || PAGES.contains(path))) {
             ReturnAddress.remember(request, response);
@@ -145,6 +151,6 @@ public class LoginFilter extends HttpFilter {
         response.setHeader("WWW-Authenticate", bearer ? "Bearer error=\"invalid_token\""
                 : "Backstop realm=\"log in at " + request.getContextPath() + LOGIN
                         + ", or send basic authentication\"");
-        ApiAnswer.message(HttpServletResponse.SC_UNAUTHORIZED, "log in first").send(request, response);
+        ApiAnswer.refuse(request, response, HttpServletResponse.SC_UNAUTHORIZED, NO_LOGIN);
     }
 }

@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.console.web;
 
+import io.github.backstop.console.text.Audience;
 import io.github.backstop.console.text.PlainText;
+import io.github.backstop.console.text.Wording;
 import io.github.backstop.fleet.internal.text.ShortText;
 import jakarta.json.Json;
 import jakarta.json.JsonObject;
@@ -16,13 +18,19 @@ public record ApiAnswer(int status, JsonObject json) {
         return new ApiAnswer(status, Json.createObjectBuilder().add("message", ShortText.cut(message)).build());
     }
 
+    public static void refuse(HttpServletRequest request, HttpServletResponse response, int status, Wording why)
+            throws IOException {
+        message(status, why.to(Audience.of(request))).send(request, response);
+    }
+
     public static boolean wantsText(HttpServletRequest request) {
         String accept = request.getHeader("Accept");
         return accept != null && accept.startsWith("text/plain");
     }
 
     public void send(HttpServletRequest request, HttpServletResponse response) throws IOException {
-        if (wantsText(request)) {
+        // The filters that answer here may have no login to make a page from.
+        if (wantsText(request) || (status >= 400 && Audience.isNavigation(request))) {
             send(response, "text/plain", PlainText.of(json));
         } else {
             send(response);

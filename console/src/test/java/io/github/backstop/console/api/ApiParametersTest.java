@@ -75,7 +75,7 @@ class ApiParametersTest {
         Http http = Route.named(route).request().parameter(name, value);
 
         assertThat(send(http)).isEqualTo(400);
-        assertThat(http.body.toString()).contains("invalid " + name);
+        assertThat(http.body.toString()).contains("invalid value", " for " + name);
         assertThat(invoked).isEmpty();
     }
 

@@ -117,7 +117,7 @@ class FailedMessageApiTest {
                 .header("Content-Type", "text/plain; charset=UTF-8"));
 
         assertThat(refusal.status).isEqualTo(400);
-        assertThat(refusal.body.toString()).contains("not valid UTF-8", "save the file as UTF-8", "--binary");
+        assertThat(refusal.body.toString()).contains("not valid UTF-8", "save the file as UTF-8", "octet-stream");
         assertThat(API.failures.asked).isEmpty();
         assertThat(API.send(ApiRuntime.request(edit).content("Müller")
                 .header("Content-Type", "text/plain; charset=UTF-8")).status).isEqualTo(200);

@@ -4,6 +4,7 @@ package io.github.backstop.console.api;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.github.backstop.console.text.InvalidRequestException;
 import io.github.backstop.fleet.internal.queues.MessageContent;
 import java.nio.ByteBuffer;
 import java.nio.charset.Charset;
@@ -38,7 +39,9 @@ class TextBodyTest {
     void theBytesOfAMessageThatIsNoTextChangeOnlyOnRequest() {
         MessageContent message = message(false, "ISO-8859-1", "Müller");
 
-        assertThatThrownBy(() -> TextBody.toStored("Möller", bytes -> message, false)).hasMessageContaining("--binary");
+        assertThatThrownBy(() -> TextBody.toStored("Möller", bytes -> message, false))
+                .isInstanceOfSatisfying(InvalidRequestException.class,
+                        refusal -> assertThat(refusal.wording().command()).contains("--binary"));
         assertThat(TextBody.toStored("Meier", bytes -> message, false)).asString(StandardCharsets.UTF_8)
                 .isEqualTo("Meier");
         assertThat(TextBody.toStored("Möller", bytes -> message, true)).asString(StandardCharsets.ISO_8859_1)

@@ -7,7 +7,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.ibm.mq.MQMessage;
 import io.github.backstop.connector.MqConnector;
-import io.github.backstop.fleet.internal.jmx.PortRefusedException;
+import io.github.backstop.console.text.RefusedRequestException;
 import io.github.backstop.fleet.internal.queues.Action;
 import io.github.backstop.port.management.ListenerPortMXBean;
 import io.github.backstop.ra.server.Ports;
@@ -72,8 +72,8 @@ class SubscriptionCopiesTest extends Incident {
 
         for (JobRequest all : List.of(resendTo("LP.BILLING", EVERYTHING),
                 request(Action.RESEND, EVERYTHING, shown("BILLING", "DEST")))) {
-            assertThatThrownBy(() -> run(all)).isInstanceOf(PortRefusedException.class)
-                    .hasMessageContainingAll("ID:" + own, "--correlation-id", "DESTCORL");
+            assertThatThrownBy(() -> run(all)).isInstanceOf(RefusedRequestException.class)
+                    .hasMessageContainingAll("ID:" + own, "correlationId", "DESTCORL");
         }
         assertThat(depth("BOQ")).isEqualTo(6);
 

@@ -109,7 +109,7 @@ class TrashTest extends Incident {
         sender.put(route.queue, order);
 
         assertThat(delete(route, order, "")).startsWith("409")
-                .contains("2085", "DEFINE QLOCAL('" + TRASH + "')", "PASSALL", "--permanently");
+                .contains("2085", "DEFINE QLOCAL('" + TRASH + "')", "PASSALL", "permanently=true");
         assertThat(depth(route.queue)).isOne();
 
         assertThat(delete(route, order, "&permanently=true")).startsWith("200");
@@ -124,7 +124,7 @@ class TrashTest extends Incident {
         journal.database().transaction(connection ->
                 Sql.update(connection, "alter table backstop_job add constraint no_room check (total < 0)"));
 
-        assertThat(delete(Route.INPUT, order, "")).startsWith("409").contains("journal", "--permanently");
+        assertThat(delete(Route.INPUT, order, "")).startsWith("409").contains("journal", "permanently=true");
         assertThat(delete(Route.INPUT, order, "&permanently=true")).startsWith("200");
         assertThat(List.of(depth("ORDERS"), depth(TRASH))).containsExactly(0, 0);
     }
@@ -140,7 +140,7 @@ class TrashTest extends Incident {
         sender.put(route.queue, order);
 
         assertThat(delete(route, order, "")).startsWith("409")
-                .contains(why, "ALTER QLOCAL('" + TRASH + "') " + cure, "--permanently");
+                .contains(why, "ALTER QLOCAL('" + TRASH + "') " + cure, "permanently=true");
         assertThat(depth(route.queue)).isOne();
     }
 

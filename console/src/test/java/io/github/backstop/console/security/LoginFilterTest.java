@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.github.backstop.console.pages.LoginServlet;
 import io.github.backstop.console.testing.DefaultLogins;
 import io.github.backstop.console.testing.Http;
+import io.github.backstop.console.text.Audience;
 import io.github.backstop.testing.database.LoggedLines;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
@@ -101,6 +102,26 @@ class LoginFilterTest {
         assertThat(undo(viewer, "text/plain")).startsWith("the role backstop-operator is required");
         assertThat(undo(viewer, "application/json")).startsWith("{\"message\":\"the role backstop-operator");
         assertThat(undo(loggedIn(Http.OPERATOR), "text/plain")).startsWith("refused: the token");
+    }
+
+    @Test
+    void aPageOfAnEarlierLoginIsAskedToReload() throws Exception {
+        Http login = loggedIn(Http.OPERATOR);
+        Http action = pass(Http.post("/api", "/jobs/7/undo").inSessionOf(login).header(Audience.HEADER, "page")
+                .header(ConsoleSession.HEADER, token(loggedIn(Http.OPERATOR))));
+
+        assertThat(action.status).isEqualTo(403);
+        assertThat(action.body.toString()).contains("Reload the page").doesNotContain("api/");
+    }
+
+    @Test
+    void aBrowserIsNeverShownJson() throws Exception {
+        String browser = "text/html,application/xhtml+xml";
+        Http logout = pass(Http.post("/logout", null).inSessionOf(loggedIn(Http.OPERATOR)).header("Accept", browser));
+        Http download = pass(Http.get("/api", "/failed-message/body").header("Accept", browser));
+
+        assertThat(logout.body.toString()).startsWith("Nothing was done").contains("Reload the page");
+        assertThat(download.body.toString()).startsWith("You are not logged in.");
     }
 
     private String undo(Http login, String accept) throws Exception {

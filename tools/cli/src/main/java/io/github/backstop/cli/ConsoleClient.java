@@ -70,6 +70,7 @@ final class ConsoleClient {
 
     private HttpRequest.Builder request(String path, boolean json) {
         return HttpRequest.newBuilder(url.resolve(path)).timeout(timeout).header("Authorization", authorization)
+                .header("X-Backstop-Audience", "command") // so that a refusal names options, and not parameters
                 .header("Accept", json ? "application/json" : "text/plain");
     }
 }

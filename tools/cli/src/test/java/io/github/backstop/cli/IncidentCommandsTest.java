@@ -219,6 +219,32 @@ class IncidentCommandsTest {
         assertThat(out.toString(StandardCharsets.UTF_8).strip()).isEqualTo(job.body());
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void onlyFailuresOnTheJobsPortsAreCounted(boolean json) {
+        String job = !json ? job("RESEND", false).body() + "\nports: A, lp/b" : "{\"action\":\"RESEND\","
+                + "\"dryRun\":false,\"started\":\"2026-01-02T03:04:05.678Z\",\"ports\":[\"A\",\"lp/b\"]}";
+        replies.addAll(List.of(new Reply(200, "done", job), page(0), page(3)));
+
+        assertThat(run(json ? "job j1 --json" : "job j1")).isEqualTo(ExitCode.DONE);
+        assertThat(asked.subList(1, asked.size())).map(request -> request.replaceFirst(".*&", ""))
+                .containsExactly("port=A", "port=lp%2Fb");
+        assertThat(err.toString(StandardCharsets.UTF_8)).contains("3 messages failed", "--port lp/b")
+                .doesNotContain("No new failures", "--port A");
+    }
+
+    @Test
+    void theCommandAsksForRefusalsInItsOwnTerms() {
+        List<String> audiences = new CopyOnWriteArrayList<>();
+        server.createContext("/api/jobs", exchange -> {
+            audiences.add(exchange.getRequestHeaders().getFirst("X-Backstop-Audience"));
+            reply(exchange, new Reply(400, "", "--target is required"));
+        });
+
+        assertThat(run("move-failed a")).isEqualTo(ExitCode.USAGE);
+        assertThat(audiences).containsExactly("command");
+    }
+
     @Test
     void aResendSucceedsEvenIfNewFailuresCannotBeCounted() {
         replies.addAll(List.of(job("RESEND", false), new Reply(500, "", "broken")));

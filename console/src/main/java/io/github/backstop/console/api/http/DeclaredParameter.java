@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.console.api.http;
 
+import io.github.backstop.console.text.InvalidRequestException;
+import io.github.backstop.console.text.Wording;
 import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.QueryParam;
 import java.lang.reflect.AnnotatedElement;
@@ -29,7 +31,7 @@ public record DeclaredParameter(String name, ValueRule rule, boolean repeatable)
 
     void check(List<String> values) {
         if (values.size() > 1 && !repeatable) {
-            throw new IllegalArgumentException("parameter '" + name + "' is given more than once");
+            throw new InvalidRequestException("%s is given more than once", Wording.parameter(name));
         }
         values.forEach(value -> rule.check(name, Objects.requireNonNullElse(value, "")));
     }

@@ -4,11 +4,15 @@ package io.github.backstop.console.api.http;
 import io.github.backstop.console.api.model.Message;
 import io.github.backstop.console.failures.NoTrashException;
 import io.github.backstop.console.log.ConsoleMessage;
+import io.github.backstop.console.pages.html.ViewServlet;
 import io.github.backstop.console.privacy.MaskedException;
 import io.github.backstop.console.security.Caller;
+import io.github.backstop.console.text.Audience;
+import io.github.backstop.console.text.Wording;
 import io.github.backstop.fleet.internal.jmx.NoSuchPortException;
 import io.github.backstop.fleet.internal.jmx.PortRefusedException;
 import io.github.backstop.fleet.internal.journal.JournalUnavailableException;
+import io.github.backstop.fleet.internal.text.ShortText;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.ClientErrorException;
 import jakarta.ws.rs.WebApplicationException;
@@ -18,6 +22,7 @@ import jakarta.ws.rs.core.Response.Status;
 import jakarta.ws.rs.core.Response.StatusType;
 import jakarta.ws.rs.ext.ExceptionMapper;
 import jakarta.ws.rs.ext.Provider;
+import java.nio.charset.StandardCharsets;
 import java.util.NoSuchElementException;
 import java.util.Set;
 
@@ -26,6 +31,9 @@ import java.util.Set;
 public class ErrorMapper implements ExceptionMapper<RuntimeException> {
 
     private static final Set<Integer> NO_ROUTE = Set.of(404, 405);
+    private static final Wording NO_SUCH_ROUTE = new Wording("no such route; api/openapi.json lists the routes",
+            "the console does not know this request; check --url, and use the command of the console's release",
+            "The console has no such address.");
 
     @Context
     private HttpServletRequest request;
@@ -35,7 +43,7 @@ public class ErrorMapper implements ExceptionMapper<RuntimeException> {
         StatusType status = status(failure);
         // by status, because CXF does not throw NotFoundException and NotAllowedException
         if (failure instanceof ClientErrorException && NO_ROUTE.contains(status.getStatusCode())) {
-            return answer(Status.NOT_FOUND, "no such route; api/openapi.json lists the routes");
+            return answer(Status.NOT_FOUND, NO_SUCH_ROUTE.to(Audience.of(request)));
         }
         String what = request.getMethod() + " " + request.getPathInfo();
         if (status.equals(Status.INTERNAL_SERVER_ERROR)) {
@@ -52,13 +60,17 @@ public class ErrorMapper implements ExceptionMapper<RuntimeException> {
         } else if (request.getMethod().equals("POST") && !PortAudit.hasLogged(request)) {
             ConsoleMessage.ACTION_REFUSED.log(caller, what, describe(failure));
         }
-        return Response.fromResponse(answer(status, describe(failure)))
+        return Response.fromResponse(answer(status, describe(failure, Audience.of(request))))
                 .header(ProgressHeaders.NO_TRASH, failure instanceof NoTrashException ? "true" : null).build();
     }
 
     public static String describe(RuntimeException failure) {
+        return describe(failure, Audience.PROGRAM);
+    }
+
+    private static String describe(RuntimeException failure, Audience audience) {
         return (failure instanceof NoSuchPortException ? "this server has no listener port " : "")
-                + failure.getMessage();
+                + Wording.message(failure, audience);
     }
 
     private static StatusType status(RuntimeException failure) {
@@ -79,6 +91,11 @@ public class ErrorMapper implements ExceptionMapper<RuntimeException> {
     }
 
     private Response answer(StatusType status, String text) {
+        if (Audience.isNavigation(request)) {
+            String page = ViewServlet.problemOfApi(request, status.getStatusCode(), ShortText.cut(text));
+            return Response.status(status).type("text/html;charset=UTF-8")
+                    .entity(page.getBytes(StandardCharsets.UTF_8)).build();
+        }
         // By this header the command tells the console's own failure from a proxy's.
         return Response.status(status).type(AnswerWriter.type(request))
                 .header(ProgressHeaders.RELEASE, ProgressHeaders.VERSION)

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.console.api.http;
 
+import io.github.backstop.console.text.InvalidRequestException;
+import io.github.backstop.console.text.Wording;
 import jakarta.ws.rs.container.ContainerRequestContext;
 import jakarta.ws.rs.container.ContainerRequestFilter;
 import jakarta.ws.rs.container.ResourceInfo;
@@ -46,8 +48,18 @@ public class ParameterCheck implements ContainerRequestFilter {
     }
 
     public static IllegalArgumentException inapplicable(String name, List<String> applicable) {
-        return new IllegalArgumentException("parameter '" + name + "' does not apply to this request; it takes "
-                + (applicable.isEmpty() ? "no parameters" : String.join(", ", applicable)));
+        String takes = applicable.isEmpty() ? "no parameters" : String.join(", ", applicable);
+        return new InvalidRequestException("%s does not apply to this request; %s", Wording.parameter(name),
+                new Wording("it takes " + takes, "use the command of the console's release", "reload the page"));
+    }
+
+    public static IllegalArgumentException invalid(String name, String value, String expected) {
+        return new InvalidRequestException("invalid value '%s' for %s: expected %s", value, Wording.parameter(name),
+                expected);
+    }
+
+    public static IllegalArgumentException missing(String name) {
+        return new InvalidRequestException("%s is required", Wording.parameter(name));
     }
 
     /** Some JSON clients send an empty object with every POST. */
@@ -61,7 +73,7 @@ public class ParameterCheck implements ContainerRequestFilter {
 
     public static String required(String name, String value) {
         if (value == null) {
-            throw new IllegalArgumentException("parameter '" + name + "' is required");
+            throw missing(name);
         }
         return value;
     }

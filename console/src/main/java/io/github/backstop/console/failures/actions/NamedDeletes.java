@@ -1,11 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.console.failures.actions;
 
+import static io.github.backstop.console.text.Wording.parameter;
+
 import io.github.backstop.console.failures.JobState;
 import io.github.backstop.console.failures.JobStatus;
 import io.github.backstop.console.failures.NoTrashException;
 import io.github.backstop.console.failures.QueueRange;
 import io.github.backstop.console.failures.Requester;
+import io.github.backstop.console.text.RefusedRequestException;
+import io.github.backstop.console.text.Wording;
 import io.github.backstop.fleet.internal.jmx.NoSuchPortException;
 import io.github.backstop.fleet.internal.jmx.PortRefusedException;
 import io.github.backstop.fleet.internal.ports.MemberView;
@@ -72,7 +76,7 @@ final class NamedDeletes {
         if (range.messageId().isEmpty() && range.most() == 0) {
             throw new PortRefusedException("delete needs a message id, or a limit");
         } else if (!range.messageId().isEmpty() && range.most() > 1) {
-            throw new PortRefusedException("most has no effect with a message id");
+            throw new RefusedRequestException("%s has no effect with a message id", parameter("most"));
         }
         requireDeployed(range.port());
         PortRoute route = ports.route(range.port());

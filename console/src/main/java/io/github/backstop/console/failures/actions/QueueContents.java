@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.console.failures.actions;
 
+import static io.github.backstop.console.text.Wording.parameter;
+
 import io.github.backstop.console.failures.MessageContents;
 import io.github.backstop.console.failures.MessageDetail;
 import io.github.backstop.console.failures.QueueRange;
@@ -12,6 +14,8 @@ import io.github.backstop.console.failures.index.TrackedQueue;
 import io.github.backstop.console.failures.query.SelectedMessages;
 import io.github.backstop.console.failures.query.Selector;
 import io.github.backstop.console.privacy.Originals;
+import io.github.backstop.console.text.InvalidRequestException;
+import io.github.backstop.console.text.Wording;
 import io.github.backstop.fleet.internal.jmx.PortRefusedException;
 import io.github.backstop.fleet.internal.journal.Journal;
 import io.github.backstop.fleet.internal.journal.MessageKey;
@@ -219,7 +223,7 @@ public final class QueueContents implements MessageContents {
 
     private static void checkFormat(String format) {
         if (Stream.of("backstop", "dmpmqmsg").noneMatch(format::equalsIgnoreCase)) {
-            throw new IllegalArgumentException("format must be backstop or dmpmqmsg.");
+            throw new InvalidRequestException("%s must be backstop or dmpmqmsg.", parameter("format"));
         }
     }
 }

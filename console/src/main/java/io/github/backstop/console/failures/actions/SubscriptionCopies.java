@@ -1,8 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.console.failures.actions;
 
+import static io.github.backstop.console.text.Wording.parameter;
+
 import io.github.backstop.console.failures.index.IndexedMessage;
-import io.github.backstop.fleet.internal.jmx.PortRefusedException;
+import io.github.backstop.console.text.RefusedRequestException;
+import io.github.backstop.console.text.Wording;
 import io.github.backstop.fleet.internal.journal.MessageKey;
 import java.util.HashMap;
 import java.util.Map;
@@ -24,10 +27,10 @@ final class SubscriptionCopies {
         String body = new MessageKey("", row.fingerprint()).bodyHash();
         String other = correlIdByBody.putIfAbsent(body.isEmpty() ? "length " + row.message().length() : body, correlId);
         if (other != null && !other.equals(correlId)) {
-            throw new PortRefusedException("The selection holds several subscriptions' copies of a publication, with "
-                    + "the CorrelIds " + other + " and " + correlId + ". Run DISPLAY SUB(*) DEST DESTCORL, and find "
-                    + "the subscription whose DEST is " + step.target() + ". Then select its copies with "
-                    + "--correlation-id ID:<its DESTCORL>, or search for that correlation id on the page.");
+            throw new RefusedRequestException("The selection holds several subscriptions' copies of a publication, "
+                    + "with the CorrelIds %s and %s. Run DISPLAY SUB(*) DEST DESTCORL, and find the subscription whose "
+                    + "DEST is %s. Then select its copies with %s ID:<its DESTCORL>.", other, correlId, step.target(),
+                    parameter("correlationId"));
         }
     }
 

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.console.pages.html;
 
+import io.github.backstop.console.text.InvalidRequestException;
+import io.github.backstop.console.text.Wording;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -45,7 +47,7 @@ public record Link(String path, Map<String, List<String>> parameters) {
     public String get(String name) {
         List<String> values = all(name);
         if (values.size() > 1) {
-            throw new IllegalArgumentException(name + " is given more than once.");
+            throw new InvalidRequestException("%s is given more than once.", Wording.parameter(name));
         }
         return values.isEmpty() ? "" : values.get(0).strip();
     }
@@ -62,7 +64,7 @@ public record Link(String path, Map<String, List<String>> parameters) {
 
     /** Returns the way from this page to the root. It is relative, so it holds behind a proxy. */
     public String root() {
-        return path.contains("/") && !path.equals("./") ? "../" : "";
+        return path.equals("./") ? "" : "../".repeat((int) path.chars().filter(letter -> letter == '/').count());
     }
 
     private static String encode(String text) {
@@ -74,7 +76,8 @@ public record Link(String path, Map<String, List<String>> parameters) {
         try {
             return get(name).isEmpty() ? Optional.empty() : Optional.of(Instant.parse(get(name)));
         } catch (DateTimeParseException invalid) {
-            throw new IllegalArgumentException(name + " must be a time such as 2026-01-31T08:00:00Z.", invalid);
+            throw new InvalidRequestException("%s must be a time such as 2026-01-31T08:00:00Z.",
+                    Wording.parameter(name));
         }
     }
 }

@@ -19,11 +19,16 @@ public final class Templates {
     private Templates() { }
 
     public static void send(HttpServletResponse response, View view) throws IOException {
-        StringOutput html = new StringOutput();
-        ENGINE.render(view.template() + ".jte", view.model(), new VisibleControls(html));
+        String html = render(view);
         response.setContentType("text/html");
         response.setCharacterEncoding("UTF-8");
-        response.getWriter().write(html.toString());
+        response.getWriter().write(html);
+    }
+
+    static String render(View view) {
+        StringOutput html = new StringOutput();
+        ENGINE.render(view.template() + ".jte", view.model(), new VisibleControls(html));
+        return html.toString();
     }
 
     /** Shows control and bidi characters as escapes. Attributes and text areas are submitted again, so stay exact. */

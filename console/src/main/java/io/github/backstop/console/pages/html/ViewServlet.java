@@ -2,6 +2,8 @@
 package io.github.backstop.console.pages.html;
 
 import io.github.backstop.console.privacy.LimitedView;
+import io.github.backstop.console.text.Audience;
+import io.github.backstop.console.text.Wording;
 import io.github.backstop.fleet.internal.jmx.PortRefusedException;
 import io.github.backstop.fleet.internal.journal.JournalUnavailableException;
 import jakarta.servlet.http.HttpServlet;
@@ -9,6 +11,7 @@ import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.util.NoSuchElementException;
+import java.util.Objects;
 
 /** A servlet that only reads. Pages make their changes through the REST API, which guards and audits them. */
 public abstract class ViewServlet extends HttpServlet {
@@ -16,7 +19,19 @@ public abstract class ViewServlet extends HttpServlet {
     private static final long serialVersionUID = 1L;
 
     /** Shown in place of a view that cannot be served. */
-    public record Problem(Visit visit, int status, String title, String text) { }
+    public record Problem(Visit visit, int status, String text) {
+
+        public String title() {
+            return switch (status) {
+                case 400 -> "Invalid request";
+                case 403 -> "Not allowed";
+                case 404 -> "Not found";
+                case 500 -> "Request failed";
+                case 503 -> "The journal is unavailable";
+                default -> "Request refused";
+            };
+        }
+    }
 
     protected abstract View view(Visit visit);
 
@@ -48,20 +63,28 @@ public abstract class ViewServlet extends HttpServlet {
 
     /** Returns the page for a refusal. Any other exception is thrown again. */
     public static View problem(Visit visit, RuntimeException failure) {
-        Problem problem;
+        int status;
         if (failure instanceof NoSuchElementException) {
-            problem = new Problem(visit, 404, "Not found", failure.getMessage());
+            status = 404;
         } else if (failure instanceof IllegalArgumentException) {
-            problem = new Problem(visit, 400, "Invalid request", failure.getMessage());
+            status = 400;
         } else if (failure instanceof SecurityException) {
-            problem = new Problem(visit, 403, "Not allowed", failure.getMessage());
+            status = 403;
         } else if (failure instanceof JournalUnavailableException) {
-            problem = new Problem(visit, 503, "The journal is unavailable", failure.getMessage());
+            status = 503;
         } else if (failure instanceof PortRefusedException || failure instanceof IllegalStateException) {
-            problem = new Problem(visit, 409, "Request refused", failure.getMessage());
+            status = 409;
         } else {
             throw failure;
         }
-        return new View("problem", problem);
+        return new View("problem", new Problem(visit, status, Wording.message(failure, Audience.PAGE)));
+    }
+
+    /** Returns the page for a link or form that has led a browser to the API, which has refused it. */
+    public static String problemOfApi(HttpServletRequest request, int status, String text) {
+        Visit asked = Visit.of(request);
+        Link link = asked.link().at(asked.link().path() + Objects.toString(request.getPathInfo(), ""));
+        Visit visit = new Visit(link, asked.caller(), asked.requester(), asked.token());
+        return Templates.render(new View("problem", new Problem(visit, status, text)));
     }
 }

@@ -4,6 +4,8 @@ package io.github.backstop.console.pages.html;
 import io.github.backstop.console.failures.Requester;
 import io.github.backstop.console.security.Caller;
 import io.github.backstop.console.security.ConsoleSession;
+import io.github.backstop.console.text.InvalidRequestException;
+import io.github.backstop.console.text.Wording;
 import jakarta.servlet.http.HttpServletRequest;
 import java.util.List;
 import java.util.Map;
@@ -36,7 +38,8 @@ public record Visit(Link link, Caller caller, Requester requester, String token)
     public String choice(String name, String... choices) {
         String value = get(name).isEmpty() ? choices[0] : get(name);
         if (!List.of(choices).contains(value)) {
-            throw new IllegalArgumentException(name + " must be one of: " + String.join(" ", choices).strip());
+            throw new InvalidRequestException("%s must be one of: %s", Wording.parameter(name),
+                    String.join(" ", choices).strip());
         }
         return value;
     }

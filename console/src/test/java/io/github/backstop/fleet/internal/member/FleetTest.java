@@ -134,7 +134,7 @@ class FleetTest {
         await().until(() -> one.notice("GET /ports") != null);
 
         assertThat(actions).allSatisfy(action -> assertThat(one.send(action)).startsWith("409")
-                .contains("There are 2 servers", "--this-server"));
+                .contains("There are 2 servers", "scope=server"));
         assertThat(one.send("POST /ports/lp/orders/stop?scope=server&server=two")).startsWith("400");
         assertThat(one.send("POST /ports/lp/orders/stop?scope=fleet")).startsWith("400");
         assertThat(List.of(one.state("lp/orders"), two.state("lp/orders"))).containsOnly("STARTED");
