@@ -126,7 +126,7 @@ class BulkJobsTest extends Incident {
 
         letters.workOn("delete", "DLQ", "", "", 1, 0, "", OPERATOR.name());
         letters.workOn("move", "DLQ", "OTHER", "", 1, 0, "", OPERATOR.name());
-        letters.redrive("", "", 0, 0, false, OPERATOR.name());
+        letters.redrive("", "", 1000, 1000, false, OPERATOR.name());
 
         assertThat(auditedIds("delete of queue DLQ")).containsExactly(ids.get(0));
         assertThat(auditedIds("move of queue DLQ to OTHER")).containsExactly(ids.get(1));

@@ -16,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import javax.management.JMX;
@@ -56,6 +57,22 @@ class ManagedDeadLettersTest {
     }
 
     @Test
+    void aLimitOfZeroIsRefusedAndTouchesNothing() throws MQException {
+        site.dead(Dead.to("A"));
+        List<String> ids = List.of(id(0));
+
+        List<Runnable> calls = List.of(() -> letters.redrive("", "", 0, 10, false, "alice"),
+                () -> letters.redrive("", "", 10, 0, false, "alice"), () -> letters.selectForRedrive("", 0),
+                () -> letters.workOn("move", "DLQ", "B", "", 0, 0, "", "alice"),
+                () -> letters.workOn("export", "DLQ", "", " ", 0, 0, "", "alice"),
+                () -> letters.workOnListed("move", "DLQ", "B", ids, 0, "alice"));
+
+        assertThat(calls).allSatisfy(call -> assertThatThrownBy(call::run)
+                .isInstanceOf(IllegalArgumentException.class).hasMessageContaining(" 0 "));
+        assertThat(site.on("DLQ")).hasSize(1);
+    }
+
+    @Test
     void eachIsShownWithItsReasonInWords() throws MQException {
         site.dead(Dead.to("A")).dead(Dead.to("B").reason(265));
         site.plain("no header");
@@ -91,16 +108,16 @@ class ManagedDeadLettersTest {
             site.dead(Dead.to("A"));
         }
         assertThat(letters.getRedrive().getState()).isEqualTo("NONE");
-        assertThat(letters.redrive("DESTQ(A)", "", 0, 0.0001, false, "alice")).startsWith("begun");
+        assertThat(letters.redrive("DESTQ(A)", "", 1000, 0.0001, false, "alice")).startsWith("begun");
         await().until(() -> letters.getRedrive().getRedriven() == 1);
-        assertThatThrownBy(() -> letters.redrive("", "", 0, 0, false, "alice"))
+        assertThatThrownBy(() -> letters.redrive("", "", 1000, 1000, false, "alice"))
                 .hasStackTraceContaining("a redrive is under way");
         letters.cancelRedrive("alice");
         await().until(() -> letters.getRedrive().getState().equals("CANCELLED"));
         assertThat(site.depth("A")).isOne();
         assertThat(site.depth("DLQ")).isEqualTo(3);
 
-        letters.redrive("", "", 0, 0, false, "alice");
+        letters.redrive("", "", 1000, 1000, false, "alice");
         await().until(() -> letters.getRedrive().getState().equals("DONE"));
         assertThat(letters.getRedrive().getRedriven()).isEqualTo(3);
         assertThat(site.depth("A")).isEqualTo(4);
@@ -109,7 +126,7 @@ class ManagedDeadLettersTest {
     @Test
     void aDryRunIsTold() throws MQException {
         site.dead(Dead.to("A"));
-        assertThat(letters.redrive("", "", 0, 0, true, "alice")).isEqualTo("1 of 1 messages would be sent back");
+        assertThat(letters.redrive("", "", 1000, 1000, true, "alice")).isEqualTo("1 of 1 messages would be sent back");
         assertThat(site.depth("DLQ")).isOne();
     }
 
@@ -128,18 +145,18 @@ class ManagedDeadLettersTest {
     @Test
     void messagesOfAnyQueueAreShownCopiedExportedAndImported() throws MQException {
         site.dead(Dead.to("A"));
-        assertThat(letters.workOn("browse", "DLQ", "", "", 0, 100, "", "alice"))
+        assertThat(letters.workOn("browse", "DLQ", "", "", 1000, 100, "", "alice"))
                 .contains("MQDLH.Reason: MQRC_Q_FULL 2053");
         assertThat(letters.workOn("copy", "DLQ", "B", id(0), 0, 0, "", "alice"))
                 .isEqualTo("copy of queue DLQ: 1 messages");
-        String exported = letters.workOn("export", "B", "", "", 0, 0, "", "alice");
+        String exported = letters.workOn("export", "B", "", "", 1000, 0, "", "alice");
         letters.workOn("delete", "B", "", "", 1, 0, "", "alice");
         assertThat(site.depth("B")).isZero();
-        letters.workOn("import", "B", "", "", 0, 0, exported, "alice");
+        letters.workOn("import", "B", "", "", 1000, 0, exported, "alice");
         assertThat(site.only("B").data()).isEqualTo(site.only("DLQ").data());
         assertThatThrownBy(() -> letters.workOn("delete", "B", "", "", 0, 0, "", "alice"))
                 .hasStackTraceContaining("delete needs a message id");
-        assertThatThrownBy(() -> letters.workOn("move", "B", "NOWHERE", "", 0, 0, "", "alice"))
+        assertThatThrownBy(() -> letters.workOn("move", "B", "NOWHERE", "", 1000, 0, "", "alice"))
                 .hasStackTraceContaining("MQRC_UNKNOWN_OBJECT_NAME 2085");
         assertThat(site.depth("B")).isOne();
     }
@@ -173,7 +190,7 @@ class ManagedDeadLettersTest {
     @Test
     void aPortThatGoesEndsWhatIsUnderWay() throws MQException {
         site.dead(Dead.to("A")).dead(Dead.to("A")).dead(Dead.to("A"));
-        letters.redrive("", "", 0, 0.0001, false, "alice");
+        letters.redrive("", "", 1000, 0.0001, false, "alice");
         await().until(() -> site.depth("A") == 1);
         registration.close();
         threads.shutdown();

@@ -35,15 +35,15 @@ class RoundTripTest {
             }
             ManagedDeadLetters letters = new ManagedDeadLetters("LP.TEST", site::connect, Runnable::run,
                     () -> RulesSchedule.NEVER);
-            String exported = letters.workOn("export", "DLQ", "", "", 0, 0, "", "alice");
+            String exported = letters.workOn("export", "DLQ", "", "", 1000, 0, "", "alice");
             assertThat(exported.chars()).as("may be written in any code page").allMatch(character -> character < 127);
-            letters.workOn("import", "BACK", "", "", 0, 0, exported, "alice");
+            letters.workOn("import", "BACK", "", "", 1000, 0, exported, "alice");
 
             List<QueuedMessage> originals = site.on("DLQ");
             List<QueuedMessage> imported = site.on("BACK");
             assertThat(imported).as("seed %d", seed).hasSize(MESSAGES).hasSameSizeAs(originals);
             IntStream.range(0, MESSAGES).forEach(i -> same(imported.get(i), originals.get(i), i));
-            assertThat(letters.workOn("export", "BACK", "", "", 0, 0, "", "alice")).as("seed %d", seed)
+            assertThat(letters.workOn("export", "BACK", "", "", 1000, 0, "", "alice")).as("seed %d", seed)
                     .isEqualTo(exported);
         }
     }

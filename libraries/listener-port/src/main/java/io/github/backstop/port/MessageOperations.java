@@ -63,7 +63,14 @@ public final class MessageOperations {
 
     /** @param most 1 to {@value #MOST_MESSAGES}; what is beyond counts as the nearest */
     public List<QueuedMessage> browse(MessagePlace place, int most) {
-        return messages.browse(place, Math.max(1, Math.min(most, MOST_MESSAGES)));
+        return messages.browse(place, Math.min(requireLimit(most), MOST_MESSAGES));
+    }
+
+    static int requireLimit(int most) {
+        if (most < 1) {
+            throw new IllegalArgumentException("a limit of " + most + " messages: 1 or more is allowed");
+        }
+        return most;
     }
 
     /** @param longestBody in bytes, 0 to {@value #LONGEST_BODY}; what is beyond counts as the nearest */

@@ -90,10 +90,11 @@ class MessageOperationsTest {
     @Test
     void nobodyReadsMoreThanIsGoodForAServer() {
         operations.browse(MessagePlace.INPUT, 1_000_000);
-        operations.browse(MessagePlace.INPUT, -1);
+        assertThatThrownBy(() -> operations.browse(MessagePlace.INPUT, 0)).hasMessageContaining("1 or more");
+        assertThatThrownBy(() -> fixture.port.waiting().first(0)).hasMessageContaining("1 or more");
         operations.read(MessagePlace.INPUT, "ID:1", 1_000_000);
         operations.read(MessagePlace.INPUT, "ID:1", -1);
-        assertThat(asked).containsExactly("INPUT 1000", "INPUT 1", "INPUT ID:1 65536", "INPUT ID:1 0");
+        assertThat(asked).containsExactly("INPUT 1000", "INPUT ID:1 65536", "INPUT ID:1 0");
     }
 
     @Test

@@ -114,7 +114,7 @@ class LeastPrivilegeTest {
         mq.mqsc("ALTER QLOCAL(APP.BOQ) PUT(DISABLED)");
         assertThat(port.handleMessage("MOVE", "INPUT", id, OPERATOR)).contains("dead-letter queue DLQ");
         assertThat(port.browseMessages("DEAD_LETTER", 10)).hasSize(1);
-        assertThat(deadLetters().workOn("export", "DLQ", "", "", 0, 0, "", OPERATOR)).contains("MQMESSAGE");
+        assertThat(deadLetters().workOn("export", "DLQ", "", "", 1000, 0, "", OPERATOR)).contains("MQMESSAGE");
         mq.mqsc("ALTER QLOCAL(APP.BOQ) PUT(ENABLED)");
         assertThat(deadLetters().handle("ACTION(FWD) FWDQ(APP.BOQ) HEADER(NO)", OPERATOR)).startsWith("1 messages");
         port.handleMessage("DELETE", "BACKOUT", port.browseMessages("BACKOUT", 10).get(0).getMessageId(), OPERATOR);

@@ -69,8 +69,10 @@ public final class DeadLettersByJmx {
     }
 
     private String redrive(String filter, String messageId, boolean dryRun) {
-        return (String) invoke("redrive", new Object[] {filter, messageId, 0, 0.0, dryRun, "operator"}, TEXT, TEXT,
-                "int", "double", "boolean", TEXT);
+        int most = messageId.isEmpty() ? Integer.MAX_VALUE : 1;
+        double perSecond = messageId.isEmpty() ? 1_000_000 : 0;
+        return (String) invoke("redrive", new Object[] {filter, messageId, most, perSecond, dryRun, "operator"}, TEXT,
+                TEXT, "int", "double", "boolean", TEXT);
     }
 
     private Object invoke(String operation, Object[] arguments, String... types) {

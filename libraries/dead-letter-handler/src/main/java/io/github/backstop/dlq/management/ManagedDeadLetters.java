@@ -105,6 +105,10 @@ public final class ManagedDeadLetters implements DeadLetterQueueMXBean {
     public String redrive(String filter, String messageId, int most, double perSecond, boolean dryRun,
             String operator) {
         RedriveOrder order = RedriveOrder.of(filter, messageId, most, perSecond, dryRun);
+        if (order.messageId().isEmpty()) {
+            Limits.requireCount(most);
+            Limits.requireRate(perSecond);
+        }
         String what = (order.messageId().isPresent() ? messageId : filter == null || filter.isBlank() ? "all" : filter)
                 + (dryRun ? ", dry run" : "");
         if (dryRun || order.messageId().isPresent()) {
@@ -121,6 +125,7 @@ public final class ManagedDeadLetters implements DeadLetterQueueMXBean {
 
     @Override
     public OpenSelection selectForRedrive(String filter, int most) {
+        Limits.requireCount(most);
         RedriveOrder order = RedriveOrder.of(filter, "", most, 0, true);
         return on((manager, queue) -> OpenSelection.read(manager, queue, order));
     }
@@ -226,14 +231,18 @@ public final class ManagedDeadLetters implements DeadLetterQueueMXBean {
     @Override
     public String workOn(String verb, String queue, String target, String messageId, int most, int body, String input,
             String operator) {
-        OperatorsWork asked = new OperatorsWork(port, QueueWork.of(verb, queue, target, messageId, most, body), input,
-                operator, audit);
+        QueueWork wanted = QueueWork.of(verb, queue, target, messageId, most, body);
+        if (wanted.messageId().isEmpty()) {
+            Limits.requireCount(most);
+        }
+        OperatorsWork asked = new OperatorsWork(port, wanted, input, operator, audit);
         return connected(connections, manager -> asked.on(manager, id -> true));
     }
 
     @Override
     public String workOnListed(String verb, String queue, String target, List<String> messageIds, int most,
             String operator) {
+        Limits.requireCount(most);
         QueueWork taking = QueueWork.of(verb, queue, target, "", most, 0);
         if (taking.verb() != QueueWork.Verb.MOVE && taking.verb() != QueueWork.Verb.DELETE) {
             throw new IllegalArgumentException(verb + ": move and delete are allowed");
