@@ -72,6 +72,20 @@ class FleetWaitingTest extends FleetIncident {
     }
 
     @Test
+    void anErasureReachesThePortOfAnotherServer() throws Exception {
+        String id = retrying();
+        try (Fleet one = join(); TestServer two = server("two", MBeanServerFactory.newMBeanServer())) {
+            await().untilAsserted(() -> assertThat(two.send("GET /waiting-messages?port=LP.ORDERS"))
+                    .contains("sold out"));
+
+            assertThat(two.send("POST /erase-history?id=" + id)).startsWith("200");
+
+            assertThat(new Ports(one.mbeans()).waiting("LP.ORDERS").first()).singleElement().asString().contains(id)
+                    .doesNotContain("sold out");
+        }
+    }
+
+    @Test
     void theOverviewNamesTheCauseOfTheServerWithTheMostFailingMessages() throws Exception {
         try (TestServer few = failing("few", 2, "shop.Rare"); TestServer many = failing("many", 17, "shop.Frequent");
                 TestServer asked = failing("asked", 1, "shop.Single")) {

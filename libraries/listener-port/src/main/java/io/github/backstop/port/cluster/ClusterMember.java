@@ -198,6 +198,21 @@ public final class ClusterMember implements PortEventListener, AutoCloseable {
         channel.wake();
     }
 
+    /** Takes the exception's text out of a stop that this message has caused, and replaces the publication. */
+    public void erase(String messageId) {
+        synchronized (this) {
+            if (untold != null && untold.isAbout(messageId)) {
+                untold = untold.withoutQuote();
+            }
+            if (state.last() == null || !state.last().isAbout(messageId)) {
+                return;
+            }
+            state = state.withoutQuote();
+            news = true;
+        }
+        channel.wake();
+    }
+
     /** @throws IllegalStateException if the port stops alone */
     public synchronized void requireCluster() {
         if (topic == null) {
@@ -276,7 +291,8 @@ public final class ClusterMember implements PortEventListener, AutoCloseable {
             }
             heard = true;
             state = state.merge(said);
-            says = !state.equals(said); // whoever said it did not know all
+            // Whoever said it did not know all. An earlier release would answer an erased text with the whole, for ever.
+            says = !state.withoutQuote().equals(said.withoutQuote());
             news |= says;
             stop = state.inForce().filter(last -> last.generation() > settled);
             settled = stop.map(MemberStop::generation).orElse(settled);

@@ -21,9 +21,20 @@ public record MemberStop(long generation, String member, String by, String reaso
 
     /** For operators of another member. */
     public Sentence sentence() {
+        return why().between(member + " was stopped (" + by + ", " + at + "): ", "");
+    }
+
+    boolean isAbout(String id) {
+        return messageId.equals(id) || Sentence.names(why().plain(), id);
+    }
+
+    MemberStop withoutQuote() {
+        return new MemberStop(generation, member, by, why().plain(), messageId, deliveryCount, at);
+    }
+
+    private Sentence why() {
         // A later release may have a cause that this one does not know.
-        Sentence why = Stream.of(StoppedBy.values()).filter(known -> known.name().equals(by)).findFirst()
+        return Stream.of(StoppedBy.values()).filter(known -> known.name().equals(by)).findFirst()
                 .map(known -> known.savedReason(reason)).orElseGet(() -> Sentence.split(reason));
-        return why.between(member + " was stopped (" + by + ", " + at + "): ", "");
     }
 }

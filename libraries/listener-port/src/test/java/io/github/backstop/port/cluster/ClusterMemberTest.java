@@ -2,6 +2,7 @@
 package io.github.backstop.port.cluster;
 
 import static io.github.backstop.port.policy.DeliveryOutcome.COMMITTED;
+import static io.github.backstop.port.policy.DeliveryOutcome.ROLLED_BACK;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -91,6 +92,45 @@ class ClusterMemberTest {
         assertThat(two.lastEvent().text()).startsWith("BSTP0033W port orders: stopped with its cluster");
         assertThat(topic.published()).as("who was stopped with it says nothing").hasSize(1);
         assertThat(topic.published().get(0)).contains("messageId=ID\\:414d5120", "deliveryCount=3", "member=one");
+    }
+
+    private static void failWithAText(PortFixture fixture) {
+        for (int count = 1; count <= 3; count++) {
+            fixture.deliver(PortFixture.POISON, count, ROLLED_BACK, new IOException("of Ms Adams"));
+        }
+    }
+
+    @Test
+    void anErasureOnOneMemberClearsThePublicationAndKeepsTheStop() {
+        PortFixture one = started("one");
+        PortFixture two = started("two");
+        failWithAText(one);
+        settle();
+        two.port.erase("ID:other");
+        assertThat(topic.published()).singleElement().asString().contains("Adams");
+
+        two.port.erase(PortFixture.POISON);
+
+        assertThat(topic.published()).hasSize(2).last().asString().doesNotContain("Adams");
+        PortFixture late = member("late").open();
+        settle();
+        assertStoppedAsMember(late);
+        assertThat(List.of(two, late)).allSatisfy(member ->
+                assertThat(member.port.state().reason()).contains(PortFixture.POISON).doesNotContain("Adams"));
+    }
+
+    @Test
+    void anEarlierReleaseThatRepeatsAnErasedTextIsNotAnswered() {
+        PortFixture one = started("one");
+        failWithAText(one);
+        settle();
+        one.port.erase(PortFixture.POISON);
+
+        topic.publish(topic.published().get(0));
+        assertThat(topic.published()).hasSize(3);
+
+        one.port.erase(PortFixture.POISON);
+        assertThat(topic.published()).last().asString().doesNotContain("Adams");
     }
 
     @Test
