@@ -24,7 +24,7 @@ import javax.management.MBeanServer;
 import javax.management.ReflectionException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** One message can replace another anywhere on a queue, and leave its depth as it was. */
 class IndexAgreementTest extends Incident {
@@ -47,12 +47,12 @@ class IndexAgreementTest extends Incident {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"PRIORITY", "FIFO"})
-    void theListFollowsRandomReplacements(String sequence) throws Exception {
+    @CsvSource({"PRIORITY, 12", "FIFO, 12", "PRIORITY, 110", "FIFO, 110"})
+    void theListFollowsRandomReplacements(String sequence, int depth) throws Exception {
         queueManager.mqsc("ALTER QLOCAL(BOQ) MSGDLVSQ(" + sequence + ")");
         stoppedPort("ORDERS");
         Random random = new Random(1);
-        for (int i = 0; i < 12; i++) {
+        for (int i = 0; i < depth; i++) {
             put("BOQ", random.nextInt(10));
         }
         settle();
@@ -89,9 +89,28 @@ class IndexAgreementTest extends Incident {
     }
 
     @Test
-    void aSearchFindsAMessageThatARollbackHasReturnedToTheMiddle() throws Exception {
+    void aSearchFindsAMessageThatARollbackHasReturnedToTheMiddleOfADeepQueue() throws Exception {
+        MQMessage returned = rollBackWhileAnotherLeaves(120);
+
+        assertThat(list(MessageQuery.ALL.withContent("", "4711", ""))).extracting(FailedMessage::messageId)
+                .containsExactly(id(returned));
+        assertListed(list(MessageQuery.ALL));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, 0", "97, 0", "120, 123"})
+    void soDoesAListAtOnceOrAfterASecondForEachMessage(int ahead, int seconds) throws Exception {
+        rollBackWhileAnotherLeaves(ahead);
+        advance(Duration.ofSeconds(seconds));
+
+        assertListed(list(MessageQuery.ALL));
+    }
+
+    private MQMessage rollBackWhileAnotherLeaves(int ahead) throws Exception {
         stoppedPort("ORDERS");
-        put("BOQ", 4);
+        for (int i = 0; i < ahead; i++) {
+            put("BOQ", 4);
+        }
         MQMessage returning = Sender.text("order 4711");
         returning.priority = 4;
         sender.put("BOQ", returning);
@@ -103,11 +122,8 @@ class IndexAgreementTest extends Incident {
             other.connection().backout();
         }
         take("BOQ", leaving);
-
-        assertThat(list(MessageQuery.ALL.withContent("", "4711", ""))).extracting(FailedMessage::messageId)
-                .containsExactly(id(returning));
         present.add(returning);
-        assertListed(list(MessageQuery.ALL));
+        return returning;
     }
 
     @Test

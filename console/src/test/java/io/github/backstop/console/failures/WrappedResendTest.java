@@ -13,8 +13,10 @@ import io.github.backstop.fleet.internal.queues.ListenerPortMXBean;
 import io.github.backstop.port.internal.scan.ScannedRow;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
 import javax.management.MBeanServer;
@@ -71,6 +73,29 @@ class WrappedResendTest {
             assertThat(port.backedOut).hasSize(29).doesNotContain("ID:100");
             jobs.start(all.withPermanently(true), Incident.OPERATOR);
             await().until(port.backedOut::isEmpty);
+        }
+    }
+
+    @Test
+    void theListFollowsReplacementsOfAllPriorities(@TempDir Path directory) throws Exception {
+        MBeanServer jmx = MBeanServerFactory.newMBeanServer();
+        WrappedPort port = new WrappedPort(0, "");
+        jmx.registerMBean(new StandardMBean(port, ListenerPortMXBean.class, true),
+                new ObjectName("io.github.backstop:type=ListenerPort,name=\"LP\""));
+        Random random = new Random(1);
+        Instant now = Instant.now();
+        try (Journal journal = Journal.inDirectory(directory, jmx);
+                FailureServices services = new FailureServices(jmx, journal, directory, () -> now)) {
+            for (int round = 0; round < 40; round++) {
+                port.backedOut.remove(random.nextInt(port.backedOut.size()));
+                port.backedOut.add(random.nextInt(port.backedOut.size()), "ID:" + (20 + round) + random.nextInt(10));
+                port.backedOut.sort(Comparator.comparing(WrappedPort::priority).reversed());
+
+                services.messages().refresh();
+
+                assertThat(services.messages().page(MessageQuery.ALL, "", 100, Incident.OPERATOR).messages())
+                        .extracting(FailedMessage::messageId).containsExactlyInAnyOrderElementsOf(port.backedOut);
+            }
         }
     }
 
@@ -138,8 +163,12 @@ class WrappedResendTest {
 
         @Override
         public List<ScannedRow> scanMessages(String place, List<String> texts) {
-            return backedOut.stream().map(id -> new ScannedRow(id, "", "text", "ORDERS", Map.of(), true, List.of()))
-                    .toList();
+            return backedOut.stream().map(id -> new ScannedRow(id, "", "text", "ORDERS",
+                    Map.of("JMSPriority", priority(id)), true, List.of())).toList();
+        }
+
+        static String priority(String id) {
+            return id.substring(id.length() - 1);
         }
 
         @Override

@@ -29,6 +29,10 @@ import java.util.stream.Stream;
 public final class TrackedQueue {
     private static final Duration FULL_SCAN_INTERVAL = Duration.ofMinutes(30);
     private static final Duration LATE_CAUSES = Duration.ofSeconds(3);
+    /** A rollback can put a message between known ones, so each look reads a queue of up to this depth whole. */
+    private static final int SHALLOW = 100;
+    /** A deeper one is read whole at this pace on average. */
+    private static final Duration FOR_EACH_MESSAGE = Duration.ofSeconds(1);
     /** Unless somebody waits for one, full scans are this many times their own duration apart. */
     private static final int REST_FACTOR = 4;
     /** A message that has left unseen justifies reading this many that stay. */
@@ -53,6 +57,7 @@ public final class TrackedQueue {
     private int withoutCause = Integer.MAX_VALUE;
     private Instant causesDue = Instant.MAX;
     private Instant fullScanDue = Instant.MIN;
+    private Instant comparedAt = Instant.MIN;
     private Instant restUntil = Instant.MIN;
 
     TrackedQueue(FailureQueue queue, IndexContext context) {
@@ -160,10 +165,10 @@ public final class TrackedQueue {
             return false;
         }
         int now = size() == depth ? depth : session.depth(name);
-        if (size() < Math.min(depth, now) || (size() > Math.max(depth, now) && queue.isWrapped())) {
+        if (size() < Math.min(depth, now)) {
             return false;
         }
-        if (size() > now && !queue.isWrapped()) {
+        if (size() > now) {
             departures.find(session, name, now);
         }
         departed = Math.max(0, size() - Math.max(depth, now));
@@ -171,20 +176,27 @@ public final class TrackedQueue {
     }
 
     /**
-     * Reads from the front, and from the last known message of each priority, up to the next known message of another.
-     * Returns false if so many have left that reading all would cost less.
+     * Unless it reads all, this reads from the front, and from the last known message of each priority, up to the next
+     * known message of another. Returns false if so many have left that reading all would cost less.
      */
     private boolean readArrivals(QueueScan scan, QueueSession session, String name, int depth) {
         BitSet known = context.index().onQueue(queue.key());
         if (!context.clock().instant().isBefore(causesDue)) {
             known.clear(takeCausesDue(), Integer.MAX_VALUE);
         }
+        session.seek(name, "");
+        // A wrapped queue has been read whole for its depth.
+        if (depth <= SHALLOW || queue.isWrapped() || isComparisonDue(depth)) {
+            comparedAt = context.clock().instant();
+            scan.compareAll(session, name, depth, known);
+            scan.removeUnseen();
+            return true;
+        }
         Predicate<ScannedMessage> isKnown =
                 message -> context.index().numberOf(queue.key(), message.name()).filter(known::get).isPresent();
         List<Integer> knownPriorities = priorities.priorities();
-        session.seek(name, "");
         scan.readUntil(session, name, depth, isKnown);
-        int left = queue.isWrapped() ? 1 : depth;
+        int left = depth;
         for (int priority : knownPriorities) {
             int row = priorities.last(priority, known);
             while (row >= 0 && departures.removeIfGone(row, session, name)) {
@@ -199,6 +211,10 @@ public final class TrackedQueue {
             }
         }
         return true;
+    }
+
+    private boolean isComparisonDue(int depth) {
+        return !context.clock().instant().isBefore(comparedAt.plus(FOR_EACH_MESSAGE.multipliedBy(depth)));
     }
 
     private int takeCausesDue() {
@@ -227,6 +243,7 @@ public final class TrackedQueue {
             scan.removeUnseen();
             causesMissing = scan.journalFailed();
             fullScanDue = now.plus(FULL_SCAN_INTERVAL);
+            comparedAt = now;
             takeCausesDue();
         }
         if (scan.causeMissing() && full) {
