@@ -6,6 +6,7 @@ import io.github.backstop.port.message.MessageRefusedException;
 import io.github.backstop.ra.log.AdapterMessage;
 import io.github.backstop.requeue.AnsweredSend.UnansweredException;
 import io.github.backstop.requeue.CopySender;
+import io.github.backstop.requeue.JmsTraits;
 import io.github.backstop.requeue.MessageCopy;
 import io.github.backstop.requeue.Origin;
 import io.github.backstop.requeue.PutReason;
@@ -171,7 +172,7 @@ final class JmsTransfer {
         } catch (MessageCopy.NotWholeException e) {
             throw new MessageRefusedException(e.getMessage());
         } catch (JMSException | RuntimeException e) {
-            AdapterMessage.PUT_REFUSED.log(port, "message " + message.getJMSMessageID(), to, e);
+            AdapterMessage.PUT_REFUSED.log(port, "message " + JmsTraits.idOf(message), to, e);
             throw new PutRefusedException(to, e);
         }
     }
@@ -179,7 +180,9 @@ final class JmsTransfer {
     private static void take(Session session, Order order) throws JMSException {
         try (MessageConsumer consumer = session.createConsumer(session.createQueue(order.from.queue()),
                 order.from.one(order.messageId))) {
-            if (consumer.receive(LONGEST_WAIT) == null) {
+            Message taken = consumer.receive(LONGEST_WAIT);
+            boolean mayBeAnother = JmsTraits.timestampIn(order.messageId).isPresent();
+            if (taken == null || (mayBeAnother && !JmsTraits.idOf(taken).equals(order.messageId))) {
                 throw order.notThere();
             }
         }

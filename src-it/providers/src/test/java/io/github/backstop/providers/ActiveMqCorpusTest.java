@@ -6,10 +6,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.github.backstop.port.management.ListenerPortMXBean;
+import io.github.backstop.port.management.OpenMessage;
 import io.github.backstop.ra.server.TestBean;
+import io.github.backstop.requeue.JmsTraits;
 import jakarta.jms.DeliveryMode;
 import java.net.URL;
 import java.nio.file.Path;
+import java.util.List;
 import org.apache.activemq.ActiveMQSession;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -19,6 +22,16 @@ class ActiveMqCorpusTest extends CorpusContract {
     @Override
     Broker startBroker(Path directory) throws Exception {
         return new ActiveMq(directory);
+    }
+
+    @Test
+    void everyMessageHasAnIdOfItsOwnWhateverItsSenderWants() throws Exception {
+        List<Sample> samples = Samples.of(broker);
+        send(BACKOUT, samples);
+        awaitDepth(BACKOUT, samples.size());
+
+        assertThat(deployStopped("ORDERS", FAILS).browseMessages("BACKOUT", 1000)).map(OpenMessage::getMessageId)
+                .hasSameSizeAs(samples).doesNotHaveDuplicates().noneMatch(id -> id.startsWith(JmsTraits.NO_ID));
     }
 
     @Test

@@ -6,8 +6,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.github.backstop.ejb.MessageDisposition;
+import io.github.backstop.fleet.internal.queues.Action;
 import io.github.backstop.fleet.internal.queues.ContentFilter;
+import io.github.backstop.fleet.internal.queues.QueueSession;
 import io.github.backstop.fleet.internal.queues.ScannedMessage;
+import io.github.backstop.fleet.internal.queues.Transfer;
+import io.github.backstop.fleet.internal.queues.TransferResult;
 import io.github.backstop.port.management.ListenerPortMXBean;
 import io.github.backstop.ra.BackstopActivationSpec;
 import io.github.backstop.ra.server.TestBean;
@@ -17,6 +21,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Artemis gives no JMSMessageID to a message of a STOMP client, or of a sender that wants none. */
@@ -97,7 +103,51 @@ class ArtemisWithoutIdTest extends ArtemisSite {
         String second = search("ORDERS", "two").get(0);
         assertThat(port.readMessage("BACKOUT", second, 100).getHeaders()).containsEntry(Sample.LABEL, "two");
         assertThatThrownBy(() -> port.handleMessage("delete", "BACKOUT", second, "olga"))
-                .hasMessageContaining("without a JMSMessageID");
+                .hasMessageContaining("handle " + search("ORDERS", "one").get(0) + " first");
         assertThat(broker.depth(BACKOUT)).isEqualTo(3);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"RESEND", "DELETE"})
+    void aJobTakesEachInTheOrderOfTheQueue(Action action) throws Exception {
+        Sample withId = Sample.jms("kept", "", (session, producer) -> {
+            producer.setDisableMessageTimestamp(true);
+            return session.createTextMessage("kept");
+        });
+        send(BACKOUT, List.of(withId, Sample.withoutId("one"), Samples.stomp("two", ""), Sample.withoutId("three")));
+        ListenerPortMXBean port = deployStopped("ORDERS", FAILS);
+
+        try (QueueSession session = console("ORDERS")) {
+            for (ScannedMessage row : scan("ORDERS", ContentFilter.NONE).subList(1, 4)) {
+                assertThat(session.transfer(Transfer.of(action, BACKOUT, row.name(), "ORDERS", false, "olga")))
+                        .isEqualTo(new TransferResult(TransferResult.Status.DONE, ""));
+            }
+        }
+
+        assertThat(labels(port, "BACKOUT")).containsExactly("kept");
+        assertThat(labels(port, "INPUT")).isEqualTo(action == Action.DELETE ? List.of()
+                : List.of("one", "two", "three"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"move, 1, 0", "delete, 0, 0", "skip, 0, 1"})
+    void anOperatorGetsPastOneThatHasStoppedItsPort(String verb, int backedOut, int left) throws Exception {
+        send("ORDERS", List.of(Samples.stomp("bad", ""), Samples.stomp("good", "")));
+        ListenerPortMXBean port = deploy("ORDERS", bean(FAILS), spec -> {
+            spec.setBackoutThreshold("9");
+            spec.setMaximumRetries("1");
+        });
+        await().until(() -> port.getStoppedBy().equals("POISON") && port.getState().equals("STOPPED"));
+
+        port.handleMessage(verb, "INPUT", port.getLastFailedMessageId(), "olga");
+        port.start();
+
+        await().until(() -> calls.contains("good"));
+        awaitDepth(BACKOUT, backedOut);
+        awaitDepth("ORDERS", left);
+    }
+
+    private static List<String> labels(ListenerPortMXBean port, String place) {
+        return port.scanMessages(place, List.of()).stream().map(row -> row.headers().get(Sample.LABEL)).toList();
     }
 }
