@@ -34,6 +34,9 @@ public interface BulkJobs {
     /** The same for the first messages of any queue, or for the one with an id. */
     JobStatus deleteFromQueue(QueueRange range, boolean permanently, Requester requester);
 
+    /** Refuses work on a trash queue that would reach a message which no job of this journal keeps there. */
+    void requireOwnTrash(QueueRange range);
+
     JobStatus status(String jobId);
 
     /** Returns the running and recent jobs of all servers, newest first. */

@@ -299,6 +299,29 @@ class TrashTest extends Incident {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"browse", "browse&format=json", "export", "copy&target=OTHER", "move&target=OTHER",
+        "delete&permanently=true"})
+    void queueWorkReachesOnlyWhatItsOwnJournalKeepsOnTheTrash(String verb) throws Exception {
+        MQMessage ours = Sender.text("ours");
+        MQMessage theirs = Sender.text("theirs");
+        sender.put("BOQ", ours);
+        run(request(DELETE, EVERYTHING, ""));
+        sender.put("BOQ", theirs);
+        try (Journal other = openJournal(directory.resolve("other"));
+                FailureServices elsewhere = new FailureServices(MBEANS, other, directory, Instant::now)) {
+            await().until(() -> other.status().available());
+            elsewhere.jobs().deleteFromQueue(new QueueRange("LP.ORDERS", "BOQ", "", 1), false, OPERATOR);
+        }
+        String work = PORT + "queue-work?queue=" + TRASH + "&verb=" + verb;
+
+        assertThat(List.of("&most=5", "&messageId=ID:" + HexFormat.of().formatHex(theirs.messageId)))
+                .allSatisfy(range -> assertThat(console.send(work + range)).startsWith("409")
+                        .contains("no job of this console").doesNotContain("theirs"));
+        assertThat(bodies(TRASH)).containsExactly("ours", "theirs");
+        assertThat(console.send(work + "&messageId=ID:" + HexFormat.of().formatHex(ours.messageId))).startsWith("200");
+    }
+
     @Test
     void anEditKeepsItsOriginalUntilThePurgeAndCannotBeUndone() throws Exception {
         System.setProperty(EDIT, "true");

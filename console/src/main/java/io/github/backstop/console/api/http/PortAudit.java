@@ -30,6 +30,17 @@ public final class PortAudit {
         return new Message(logged(action, result -> "the content is not logged"));
     }
 
+    /** Runs a check that comes before the action, and logs only its refusal. */
+    public void check(Runnable check) {
+        try {
+            check.run();
+        } catch (RuntimeException refused) {
+            run(operator -> {
+                throw refused;
+            });
+        }
+    }
+
     static boolean hasLogged(HttpServletRequest request) {
         return request.getAttribute(LOGGED) != null;
     }

@@ -47,6 +47,11 @@ final class JobItems {
         return Sql.query(connection, OF_JOB + "descriptor <> '' order by job, item", JobItems::read, job);
     }
 
+    static List<String> jobsWithMarks(Connection connection) throws SQLException {
+        return Sql.query(connection, "select distinct job from backstop_job_item where descriptor <> ''",
+                row -> row.getString(1));
+    }
+
     /** Returns the other items that a delete was to put on a trash queue, whatever it has recorded of them. */
     static List<JobItem> meantForTrash(Connection connection, String job) throws SQLException {
         return Sql.query(connection, OF_JOB + UNMARKED + "order by job, item", JobItems::read, job);

@@ -122,13 +122,13 @@ final class NamedDeletes {
                 + ". " + port.problem()));
     }
 
-    private static List<String> withId(QueueSession session, String queue, String id) {
+    static List<String> withId(QueueSession session, String queue, String id) {
         return session.names(queue, Trash.messageId(id)).stream()
                 .filter(name -> !id.contains("-") || name.equalsIgnoreCase(id)).toList();
     }
 
-    private static List<String> first(QueueSession session, QueueRange range) {
-        int most = Math.min(range.most(), session.depth(range.queue()));
+    static List<String> first(QueueSession session, QueueRange range) {
+        int most = Math.min(range.most() == 0 ? Integer.MAX_VALUE : range.most(), session.depth(range.queue()));
         return Stream.generate(() -> session.scan(range.queue(), ContentFilter.NONE))
                 .takeWhile(batch -> !batch.isEmpty()).flatMap(List::stream).limit(most).map(ScannedMessage::name)
                 .toList();

@@ -115,6 +115,12 @@ final class TrashQueues {
                         + "trash queue. Give it a backout queue, or set the system property " + QUEUE + "."));
     }
 
+    /** Returns whether a console with these settings could give a trash queue that name. */
+    static boolean mayBeNamed(String queue) {
+        return queue.endsWith(TrashName.SUFFIX)
+                || ServerProperties.ofThisServer().get(QUEUE).map(String::strip).filter(queue::equals).isPresent();
+    }
+
     private static String definition(PortQueues port, String trash) {
         return "DEFINE QLOCAL('" + trash + "')" + (port.backout().isEmpty() ? ""
                 : " with the MAXDEPTH and MAXMSGL of " + port.backout().get(0).base());

@@ -7,7 +7,7 @@ import java.util.zip.CRC32;
 
 /** The default name of the queue on which the console keeps a port's deleted messages. */
 public final class TrashName {
-    private static final String SUFFIX = ".TRASH";
+    public static final String SUFFIX = ".TRASH";
     private static final int LONGEST_NAME = 48;
 
     private TrashName() {
