@@ -4,7 +4,6 @@ package io.github.backstop.servers;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.github.backstop.migration.MigrateCommand;
 import io.github.backstop.servers.migrated.RelayBean;
 import io.github.backstop.servers.migrated.VendorBean;
 import java.io.IOException;
@@ -15,7 +14,6 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import picocli.CommandLine;
 
 /** A Java EE server's configuration of IBM's adapter is migrated. The unconverted bean then behaves as it did there. */
 @Tag("tools")
@@ -128,8 +126,8 @@ class AdapterMigrationIT {
     /** Returns the directory of the result, in the site. */
     private String migrate(Path configuration, Archive application) throws IOException {
         Path bean = Edition.JAVAX.adapt(application.write(site.directory().resolve("relay.jar")));
-        assertThat(new CommandLine(new MigrateCommand()).execute(configuration.toString(),
-                site.directory().resolve("out").toString(), "--ear", bean.toString())).isZero();
+        Migrate.run(configuration.toString(),
+                site.directory().resolve("out").toString(), "--ear", bean.toString());
         String output = "out/" + String.valueOf(configuration.getFileName()).replaceFirst("\\..*", "/");
         assertThat(site.directory().resolve(output + "report.txt")).content()
                 .contains("BSTP2400I relay.jar runs on WildFly, Liberty");

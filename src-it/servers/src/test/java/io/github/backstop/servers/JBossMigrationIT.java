@@ -4,7 +4,6 @@ package io.github.backstop.servers;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.github.backstop.migration.MigrateCommand;
 import io.github.backstop.servers.migrated.jboss.Answers;
 import io.github.backstop.servers.migrated.jboss.AuditedOrders;
 import io.github.backstop.servers.migrated.jboss.ByName;
@@ -34,7 +33,6 @@ import org.springframework.context.ApplicationContext;
 import org.springframework.core.SpringVersion;
 import org.springframework.jms.core.JmsTemplate;
 import org.springframework.transaction.TransactionManager;
-import picocli.CommandLine;
 
 /** Applications with the habits of old JBoss servers run after the edits that their report asks for, and no others. */
 @Tag("tools")
@@ -200,8 +198,7 @@ class JBossMigrationIT {
 
     private String migrate(Path archive, String... options) throws IOException {
         Stream<String> paths = Stream.of(archive, site.directory().resolve("out")).map(Path::toString);
-        assertThat(new CommandLine(new MigrateCommand())
-                .execute(Stream.concat(paths, Stream.of(options)).toArray(String[]::new))).isZero();
+        Migrate.run(Stream.concat(paths, Stream.of(options)).toArray(String[]::new));
         return output("report.txt");
     }
 

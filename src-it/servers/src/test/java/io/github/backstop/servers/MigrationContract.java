@@ -4,7 +4,6 @@ package io.github.backstop.servers;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.github.backstop.migration.MigrateCommand;
 import io.github.backstop.qmgr.QueuedMessage;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
@@ -15,7 +14,6 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
-import picocli.CommandLine;
 
 /** One command migrates a cell. Its output runs unedited, given the secrets. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -47,11 +45,12 @@ abstract class MigrationContract {
                 """);
         Path cell = WebSphereCell.create(backend.site(), backend.database().port());
         Site site = backend.site().with(edition());
-        assertThat(new CommandLine(new MigrateCommand()).execute(cell.toString(),
-                site.directory().resolve("out").toString(), "--target", edition().name())).isZero();
+        Migrate.run(cell.toString(),
+                site.directory().resolve("out").toString(), "--target", edition().name());
         site.write(Files.readString(site.directory().resolve(OUTPUT + "secrets.env"))
                 .replaceAll("MQ_NODE1_\\w+_PASSWORD=", "$0" + OrderBackend.PASSWORD)
                 .replaceAll("MQ_(KEYS|TRUST)_PASSWORD=", "$0" + OrderBackend.STORE_PASSWORD)
+                .replace("_SSLPEERNAME=", "_SSLPEERNAME=CN=QM1")
                 .replace("MQ_DATABASE_PASSWORD=", "MQ_DATABASE_PASSWORD=db-secret")
                 .replace("MQ_KEYS_FILE=", "MQ_KEYS_FILE=" + site.directory().resolve("orders.p12"))
                 .replace("MQ_TRUST_FILE=", "MQ_TRUST_FILE=" + site.directory().resolve("trust.p12")), "server.env");

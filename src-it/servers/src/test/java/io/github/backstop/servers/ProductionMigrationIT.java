@@ -71,7 +71,6 @@ class ProductionMigrationIT extends PayaraDomain {
         shop.queues().mqsc("DELETE QLOCAL(ORDERS.TRASH)"); // the guide's script has defined it for the same queue
         shop.queues().mqsc(Files.readString(shop.file(OUTPUT + "production.mqsc")) + """
                 ALTER CHANNEL(ORDERS.SVRCONN) CHLTYPE(SVRCONN) SSLCIPH(ECDHE_ECDSA_AES_128_GCM_SHA256)
-                SET AUTHREC PROFILE('ORDERS.BACKOUT') OBJTYPE(QUEUE) PRINCIPAL('orders') AUTHADD(ALLMQI)
                 """);
     }
 

@@ -4,7 +4,6 @@ package io.github.backstop.servers;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.github.backstop.migration.MigrateCommand;
 import io.github.backstop.servers.migrated.RelayBean;
 import io.github.backstop.testing.FreePorts;
 import java.nio.file.Files;
@@ -16,7 +15,6 @@ import org.apache.commons.io.FileUtils;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import picocli.CommandLine;
 
 /** One migrated configuration starts in two environments, and each reaches only its own queue manager and queue. */
 @Tag("tools")
@@ -53,7 +51,7 @@ class StagesMigrationIT {
             /subsystem=resource-adapters/resource-adapter=wmq.jakarta.jmsra.rar:add(archive=wmq.jakarta.jmsra.rar, \\
                 transaction-support=XATransaction)
             cd /subsystem=resource-adapters/resource-adapter=wmq.jakarta.jmsra.rar
-            ./connection-definitions=cf:add(jndi-name=java:/jms/cf, \\
+            ./connection-definitions=cf:add(jndi-name=java:/jms/cf, recovery-username=app, recovery-password=app, \\
                 class-name=com.ibm.mq.jakarta.connector.outbound.ManagedConnectionFactoryImpl)
             ./connection-definitions=cf/config-properties=connectionNameList:add(value="127.0.0.1(${mq.port})")
             ./connection-definitions=cf/config-properties=queueManager:add(value="${env.STAGE:TEST}")
@@ -192,15 +190,15 @@ class StagesMigrationIT {
                 await().untilAsserted(() -> assertThat(queues.backoutCounts("TEST.IN")).as(server::output)
                         .singleElement().matches(count -> count > 2, "past the old BOTHRESH"));
                 assertThat(queues.texts("TEST.OUT")).containsExactly("1");
-                assertThat(queues.depth("TEST.IN.BACKOUT")).isZero();
+                assertThat(queues.depth("BACKOUT")).isZero();
                 assertThat(ports.all().get(0).text("SettingsInForce")).contains("name=retryFor, source=profile");
             }
         }
     }
 
     private void migrate(Path input, String... options) {
-        assertThat(new CommandLine(new MigrateCommand()).execute(Stream.concat(Stream.of(input.toString(),
-                site.directory().resolve("out").toString()), Stream.of(options)).toArray(String[]::new))).isZero();
+        Migrate.run(Stream.concat(Stream.of(input.toString(),
+                site.directory().resolve("out").toString()), Stream.of(options)).toArray(String[]::new));
     }
 
     private void installOnLiberty() {

@@ -18,7 +18,7 @@ public final class Main {
         System.exit(run(List.of(arguments), System.out, System.err));
     }
 
-    /** @return 0 also where there are findings; 1: wrong arguments, 2: the cell cannot be read, 3: not written */
+    /** @return 1: wrong arguments, or an application cannot start; 2: the cell cannot be read; 3: not written */
     static int run(List<String> arguments, PrintStream out, PrintStream err) {
         return new CommandLine(new MigrateCommand(UNREADABLE, NOT_WRITTEN)).setExpandAtFiles(false)
                 .setOut(new PrintWriter(out, true)).setErr(new PrintWriter(err, true))

@@ -62,13 +62,35 @@ class DataSourcesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"org.postgresql.xa.PGXADataSource, true", "org.postgresql.ds.PGConnectionPoolDataSource, false",
-        "io.github.backstop.postgresql.BackstopXADataSource, false"})
-    void advisesBackstopsDataSourceForPostgresWithXa(String className, boolean advised) throws Exception {
-        String report = cell(className, REFERENCE).migrate();
+    @CsvSource(delimiter = '|', textBlock = """
+            org.postgresql.xa.PGXADataSource | socketTimeout=0 | pg_am | socketTimeout=60
+            org.postgresql.xa.PGXADataSource | socketTimeout=5 | pg_am | socketTimeout=5
+            org.postgresql.xa.PGXADataSource | URL=jdbc:postgresql:a?socketTimeout=5 | pg_am | socketTimeout=5
+            com.ibm.db2.jcc.DB2XADataSource | portNumber=1 | SYSIBM.SYSDUMMY1 | blockingReadConnectionTimeout=60
+            oracle.jdbc.xa.client.OracleXADataSource | connectionProperties=a=1 | DUAL | oracle.jdbc.ReadTimeout=60000
+            com.microsoft.sqlserver.jdbc.SQLServerXADataSource | portNumber=1 | sys.schemas | socketTimeout=60000
+            com.mysql.cj.jdbc.MysqlXADataSource | url=jdbc:mysql://db/a?x=1 | DUAL | socketTimeout=60000
+            org.apache.derby.jdbc.ClientXADataSource | loginTimeout=0 | SYSIBM.SYSDUMMY1 | loginTimeout=90""")
+    void anXaDataSourceGetsOneSocketTimeoutAndValidation(String driver, String property, String table, String timeout)
+            throws Exception {
+        TestCell cell = cell(driver, REFERENCE, property);
+        cell.migrate();
 
-        assertThat(report.lines().filter(line -> line.startsWith("BSTP2802W"))).hasSize(advised ? 1 : 0)
-                .allMatch(line -> line.contains("jdbc/Claims") && line.contains("BackstopXADataSource"));
+        String[] pair = timeout.split("=");
+        for (String file : List.of("payara.sh", "wildfly.cli", "liberty-server.xml")) {
+            assertThat(cell.written(file)).as(file).containsOnlyOnce(pair[0])
+                    .containsPattern(pair[0] + "\\W+(add.value=\")?" + pair[1] + "\\b");
+        }
+        assertThat(cell.written("payara.sh"))
+                .contains("isconnectvalidatereq=true", "--validationmethod table --validationtablename " + table);
+        assertThat(cell.written("wildfly.cli")).contains("validate-on-match=true", "select 1 from " + table);
+        assertThat(cell.written("liberty-server.xml")).contains("validationTimeout=\"5s\"");
+    }
+
+    @Test
+    void aTimeoutThatBelongsInASecretUrlIsAskedFor() throws Exception {
+        assertThat(cell("org.mariadb.jdbc.MariaDbDataSource", REFERENCE, "url=jdbc:mariadb://db/a?password=x")
+                .replace("resources.xml", "name='DB2'", "xa='true'").migrate()).contains("needs [socketTimeout=60000]");
     }
 
     @ParameterizedTest
@@ -120,11 +142,11 @@ class DataSourcesTest {
     @CsvSource({DB2 + ", jdbc, payara.sh", "org.apache.derby.jdbc.ClientXADataSource, jdbc, payara.sh wildfly.cli",
         "org.postgresql.xa.PGXADataSource, postgresql, payara.sh wildfly.cli liberty-server.xml",
         "com.ibm.db2.jcc.DB2ConnectionPoolDataSource, jdbc, ''"})
-    void theProfileWritesBackstopsDataSourceWhereARowCouldBeLost(String driver, String module, String wrapped)
+    void writesBackstopsDataSourceWhereARowCouldBeLost(String driver, String module, String wrapped)
             throws Exception {
         TestCell cell = cell(driver, REFERENCE, "databaseName=CLAIMS");
 
-        assertThat(cell.migrate("--profile=production")).doesNotContain("BSTP2802W");
+        cell.migrate();
 
         for (String file : List.of("payara.sh", "wildfly.cli", "liberty-server.xml")) {
             assertThat(Stream.of("io.github.backstop." + module + ".", "drivers/backstop-" + module + ".jar")
@@ -137,17 +159,18 @@ class DataSourcesTest {
         TestCell cell = cell("oracle.jdbc.xa.client.OracleXADataSource", REFERENCE, "URL=jdbc:oracle:thin:@db:1521:X",
                 "connectionProperties=a.b=1;c=2", "dataSourceName=x;y");
 
-        assertThat(cell.migrate("--profile=production")).contains("needs drivers/backstop-jdbc.jar");
+        assertThat(cell.migrate()).contains("needs drivers/backstop-jdbc.jar");
 
         assertThat(cell.written("payara.sh").replace("\\", "")).contains("uniqueName=jdbc_Claims_pool",
                 "xaDataSourceClass=oracle.", ":url=jdbc:oracle:thin:@db:1521:X", ":password=${ENV=MQ_DB_PASSWORD}",
-                ":xaProperties=connectionProperties.a.b=1;connectionProperties.c=2;dataSourceName=x;;y");
+                ":xaProperties=connectionProperties.a.b=1;connectionProperties.c=2;",
+                ";dataSourceName=x;;y");
     }
 
     @Test
-    void saysWhatADriversOwnClassRisksAndWhichDatabasesHaveRun() throws Exception {
+    void saysWhichDatabasesHaveNotRun() throws Exception {
         assertThat(cell("com.microsoft.sqlserver.jdbc.SQLServerXADataSource", REFERENCE).migrate())
-                .contains("can lose a row on Payara;", "never against Db2, Oracle or SQL Server", "so update it");
+                .contains("never run against Db2, Oracle or SQL Server", "so update it");
     }
 
     @Test
@@ -160,9 +183,8 @@ class DataSourcesTest {
         assertThat(cell.written("payara.sh")).contains("sslConnection").doesNotContain("clearSQLWarnings");
     }
 
-    @ParameterizedTest
-    @CsvSource({"--profile=production, FAILS_IF_CALLED", "--target=jakarta, NOTHING_FOUND"})
-    void theDriversJarTellsWhichPropertiesItHas(String option, String onPayara) throws Exception {
+    @Test
+    void theDriversJarTellsWhichPropertiesItHas() throws Exception {
         TestInput input = new TestInput(directory);
         input.write("db2jcc4.jar", TestInput.zip("a/XADriver.class",
                 new ClassGen("a.XADriver", BaseDriver.class.getName(), "", 0, null).getJavaClass().getBytes()));
@@ -170,12 +192,12 @@ class DataSourcesTest {
         TestCell cell = cell("a.XADriver", REFERENCE, "sslConnection=true", "connRetries=2", "novelty=1")
                 .variables("", "DRIVERS=" + directory);
 
-        assertThat(input.migrate(cell.profile, option, "--ear", input.write("claims.ear",
+        assertThat(input.migrate(cell.profile, "--ear", input.write("claims.ear",
                 TestInput.zip("claims-ejb.jar", TestInput.zip("a", "b")))).lines())
                 .filteredOn(line -> line.startsWith("BSTP6701W")).singleElement().asString()
                 .contains("novelty, which its driver does not have");
         assertThat(input.written("payara.sh")).contains("sslConnection", "connRetries", "novelty");
-        assertThat(input.results()).isEqualTo(onPayara + " FAILS_IF_CALLED NOTHING_FOUND");
+        assertThat(input.results()).isEqualTo("FAILS_IF_CALLED FAILS_IF_CALLED NOTHING_FOUND");
     }
 
     @Test
@@ -190,7 +212,8 @@ class DataSourcesTest {
 
         assertThat(cell.migrate()).contains("webSphereDefaultQueryTimeout=2, which is not", "a:remove()=1, which");
         assertThat(cell.plan().dataSources().get(0).properties())
-                .isEqualTo(Map.of("portNumber", "50000", "user", "claims"));
+                .isEqualTo(Map.of("portNumber", "50000", "user", "claims", "loginTimeout", "10",
+                        "blockingReadConnectionTimeout", "60"));
     }
 
     @ParameterizedTest

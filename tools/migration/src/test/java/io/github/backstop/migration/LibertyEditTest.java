@@ -76,7 +76,7 @@ class LibertyEditTest {
 
         input.migrate(input.write("server.xml", SERVER.formatted("UTF-8")));
 
-        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(input.output("edited"))))
+        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(input.output(""))))
                 .isEqualTo("rwx------");
     }
 

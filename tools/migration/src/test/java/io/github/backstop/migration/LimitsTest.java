@@ -77,7 +77,6 @@ class LimitsTest {
         assertThat(process.inputReader().lines()).last().asString().startsWith("BSTP0524E")
                 .endsWith("secrets.env is larger than the limit of 1 MiB");
         assertThat(process.waitFor()).isEqualTo(Main.NOT_WRITTEN);
-        assertThat(cell.output.resolve("n1.s1/report.txt")).doesNotExist();
     }
 
     @ParameterizedTest
@@ -137,16 +136,17 @@ class LimitsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"apps/a.ear", "liberty-server.xml"})
-    void aFailedRunLeavesNeitherReportNorScripts(String blocked, @TempDir Path directory) throws IOException {
+    void aFailedRunLeavesTheEarlierFilesAsTheyWere(String blocked, @TempDir Path directory) throws IOException {
         Path ear = Files.write(directory.resolve("a.ear"), InputsTest.zip(Map.of("data", new byte[1])));
         Path written = cell.output.resolve("a");
         assertThat(cell.run(ear).exit()).isZero();
         Files.delete(written.resolve(blocked));
         Files.createDirectories(written.resolve(blocked).resolve("in the way"));
 
-        assertThat(cell.run(ear).exit()).isEqualTo(Main.NOT_WRITTEN);
+        assertThat(cell.run(ear, "--target=javax").exit()).isEqualTo(Main.NOT_WRITTEN);
 
-        assertThat(written).isDirectoryNotContaining(Files::isRegularFile);
+        assertThat(written.resolve("payara.sh")).exists();
+        assertThat(written.resolve("report.txt")).content().doesNotContain("BSTP2406I");
     }
 
     @Test

@@ -28,12 +28,6 @@ class ProductionProfileTest {
                     .contains("maximumSessions")
                     .doesNotContain("maximumRetries", "maxSequentialDeliveryFailures", "recoveryRetries");
         }
-        assertThat(cell.written("production.mqsc")).contains("\nDEFINE QLOCAL('CLAIMS.IN.BACKOUT')",
-                "\nDEFINE QLOCAL('CLAIMS.IN.TRASH')", "SET AUTHREC PROFILE('CLAIMS.IN.TRASH')",
-                "\nALTER QLOCAL('CLAIMS.IN') BOQNAME('CLAIMS.IN.BACKOUT')\nALTER QLOCAL('CLAIMS.IN') BOTHRESH(0)\n");
-
-        cell.migrate();
-        assertThat(cell.output.resolve("n1.s1/production.mqsc")).doesNotExist();
     }
 
     @Test
@@ -48,7 +42,7 @@ class ProductionProfileTest {
         assertThat(report).contains("keeps reconnectionRetryCount, which overrides the profile");
         assertThat(input.written("edited/server.xml")).contains("profile=\"production\"")
                 .doesNotContain("maximumRetries", "reconnectionRetryInterval");
-        assertThat(input.written("production.mqsc").lines()).allMatch(line -> line.isEmpty() || line.startsWith("*"))
+        assertThat(input.written("production.mqsc").lines()).allMatch(line -> line.matches("|\\*.*|DISPLAY QMGR.*"))
                 .anyMatch(line -> line.contains("ALTER QLOCAL('${stage}.IN') BOTHRESH(0)"));
 
         input.migrate(input.write("mq.cli", "/subsystem=resource-adapters/resource-adapter=mq:add(archive=wmq.rar)"),
@@ -65,7 +59,19 @@ class ProductionProfileTest {
                 </jmsActivationSpec></server>"""), "--profile=production");
 
         assertThat(report).contains("runs without retryFor", "0 with nonASFTimeout");
-        assertThat(input.written("production.mqsc")).contains("keep a BOTHRESH").doesNotContain("ALTER");
+        assertThat(input.written("production.mqsc")).contains("'IN.TRASH'").doesNotContain("ALTER");
+    }
+
+    @Test
+    void aQueueKeepsItsThresholdIfOneOfItsPortsNeedsIt() throws Exception {
+        TestInput input = new TestInput(directory);
+        input.migrate(input.write("server.xml", """
+                <server><jmsQueue id='in'><properties.wmqJms baseQueueName='IN'/></jmsQueue>
+                <jmsActivationSpec id='a'><properties.wmqJms destinationRef='in' nonASFTimeout='5000'/>
+                </jmsActivationSpec><jmsActivationSpec id='b'><properties.wmqJms destinationRef='in'/>
+                </jmsActivationSpec></server>"""), "--profile=production");
+
+        assertThat(input.written("production.mqsc")).contains("'IN.TRASH'").doesNotContain("ALTER");
     }
 
     @ParameterizedTest
@@ -77,8 +83,8 @@ class ProductionProfileTest {
         input.migrate(input.write("server.xml", "<server>" + port.formatted("QA") + port.formatted("QB") + "</server>"),
                 "--profile=production");
 
-        assertThat(input.written("production.mqsc")).containsPattern("Queue manager .*QA.*\n.*'QA.IN'")
-                .containsPattern("Queue manager .*QB.*\n.*'QB.IN'");
+        assertThat(input.written("production.mqsc")).containsPattern("Queue manager .*QA.*\n.*'QA.IN.TRASH'")
+                .containsPattern("Queue manager .*QB.*\n.*'QB.IN.TRASH'");
     }
 
     @ParameterizedTest

@@ -26,7 +26,8 @@ class ReleasedSecretsTest {
 
     ReleasedSecretsTest(@TempDir Path directory) throws IOException {
         input = new TestInput(directory);
-        filledIn = Files.readString(FILES.resolve("secrets.env")).replaceAll("(?m)=$", "=mine");
+        filledIn = Files.readString(FILES.resolve("secrets.env")).replaceAll("(?m)=$", "=mine")
+                + "OPERATOR_PASSWORD=mine\n";
     }
 
     @Test

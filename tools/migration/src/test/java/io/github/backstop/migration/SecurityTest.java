@@ -64,7 +64,7 @@ class SecurityTest {
         assertThat(pool.properties()).contains(entry("sslCipherSuite", "TLS_RSA_WITH_AES_128_GCM_SHA256"),
                 entry("sslKeyAlias", "me"), entry("sslKeyStoreType", "PKCS12"), entry("userName", "claims"));
         assertThat(pool.secrets()).containsOnlyKeys("password", "sslKeyStore", "sslKeyStorePassword", "sslTrustStore",
-                "sslTrustStorePassword");
+                "sslTrustStorePassword", "sslPeerName");
     }
 
     @Test
@@ -75,11 +75,11 @@ class SecurityTest {
     }
 
     @Test
-    void tlsWithNeitherAPeerNameNorATrustStoreAsksForThePeerName() throws Exception {
+    void tlsWithoutAPeerNameAsksForOne() throws Exception {
         cell.factory("sslCipherSuite='TLS_AES_128_GCM_SHA256'", "");
 
         assertThat(cell.plan().pools().get(0).secrets()).containsOnlyKeys("sslPeerName");
-        assertThat(cell.migrate()).contains("neither a peer name nor a trust store");
+        assertThat(cell.migrate()).contains("has no peer name");
     }
 
     @Test
@@ -99,7 +99,7 @@ class SecurityTest {
         assertThat(cell.run(cell.root).out()).contains("XMSC_PASSWORD", "token", "default-auth")
                 .doesNotContain("LEAKED");
         try (Stream<Path> files = Files.walk(cell.output)) {
-            assertThat(files.filter(Files::isRegularFile)).hasSize(13)
+            assertThat(files.filter(Files::isRegularFile)).hasSize(15)
                     .allSatisfy(file -> assertThat(file).content().doesNotContain("LEAKED"));
         }
     }

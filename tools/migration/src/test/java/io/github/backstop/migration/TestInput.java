@@ -139,7 +139,7 @@ final class TestInput {
     /** Returns the report. It is for inputs that only repeat one element thousands of times. */
     String migrateOnce(Object input, Object... options) throws IOException {
         TestCell.Run run = run(input, Stream.concat(Stream.of(options), Stream.of("--json")).toArray());
-        assertThat(run.exit()).as(run.err()).isZero();
+        assertThat(run.exit()).as(run.err()).isEqualTo(run.out().contains("\"CANNOT_START\"") ? 1 : 0);
         server = new JSONObject(run.out()).getJSONArray("servers").getJSONObject(0);
         return written("report.txt");
     }

@@ -26,9 +26,9 @@ class WildFlyEditTest {
             @:add(archive=wmq.jmsra.rar, \\
                 transaction-support=XATransaction)
             # two users
-            @/connection-definitions=a:add(jndi-name=java:/a, \\
+            @/connection-definitions=a:add(jndi-name=java:/a, recovery-username=r, \\
                 class-name=com.ibm.mq.connector.outbound.ManagedConnectionFactoryImpl)
-            @/connection-definitions=b:add(jndi-name=java:/b, \\
+            @/connection-definitions=b:add(jndi-name=java:/b, recovery-username=r, \\
                 class-name=com.ibm.mq.connector.outbound.ManagedQueueConnectionFactoryImpl)
             """;
     private static final String QUEUE = """
@@ -45,6 +45,7 @@ class WildFlyEditTest {
                         class-name="com.ibm.mq.connector.outbound.ManagedConnectionFactoryImpl">
                       <config-property name="hostName">${mq.host:localhost}</config-property> <!-- by stage -->
                       <xa-pool><flush-strategy>EntirePool</flush-strategy></xa-pool>
+                      <recovery><recover-credential user-name="r"/></recovery>
                     </connection-definition>
                   </connection-definitions>
                 </resource-adapter>
@@ -70,6 +71,21 @@ class WildFlyEditTest {
 
     private static String cli(String text) {
         return text.replace("@", "/subsystem=resource-adapters/resource-adapter=wmq");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            XATransaction          | NoTransaction                         | give it XATransaction
+            XATransaction          | LocalTransaction                      | give it XATransaction
+            b, recovery-username=r | b                                     | give it recovery-username
+            b, recovery-username=r | b,recovery-username=r,no-recovery=true | remove its no-recovery""")
+    void filesThatWildFlyCouldNotRecoverAreNotWritten(String old, String changed, String remedy) throws Exception {
+        input.migrate(input.write("mq.cli", cli(SCRIPT)));
+        assertThat(input.output("edited")).exists();
+
+        assertThat(input.migrate(input.write("mq.cli", cli(SCRIPT.replace(old, changed)))))
+                .containsPattern("BSTP2417W .*edited/ is not written.*" + remedy).doesNotContain("BSTP2413I");
+        assertThat(input.output("edited")).doesNotExist();
     }
 
     private static String property(String factory, String name, String value) {
@@ -126,7 +142,7 @@ class WildFlyEditTest {
         String report = migrate(property("a", "password", "${" + first + "}") + property("b", "password", "${" + second
                 + "}") + property("a", "username", "${VAULT::mq::user::1}"));
 
-        assertThat(input.written("secrets.env").lines().filter(line -> line.matches("\\w+=.*"))).hasSize(3)
+        assertThat(input.written("secrets.env").lines().filter(line -> line.matches("\\w+=.*"))).hasSize(4)
                 .allMatch(line -> line.endsWith("=")).doesNotHaveDuplicates();
         assertThat(report).doesNotContain("c2VjcmV0");
     }

@@ -47,7 +47,7 @@ final class ApplicationReader {
                 targets(XmlFile.read(cell, file));
             } else if (path.matches("(deployments/[^/]+/)?resources\\.xml")) {
                 resources.addAll(ResourceReader.read(XmlFile.read(cell, file)));
-                resources.forEach(resource -> DataSourceReader.hideCredentials(resource.values()));
+                resources.forEach(resource -> Secrets.hideResolved(resource.values()));
             } else if (descriptor.matches() && descriptor.group(1) != null && !descriptor.group(1).contains("-INF/")) {
                 deployed.computeIfAbsent(descriptor.group(1).replaceFirst("^deployments/([^/]+/)?", ""),
                         module -> new ModuleFiles(CellDirectory.relative(cell, file)))

@@ -122,7 +122,7 @@ final class CellReader {
             int repeats = 0;
             for (Resource defined : resources(scope)) {
                 Map<String, String> values = variables.resolve(defined.values());
-                DataSourceReader.hideCredentials(values);
+                Secrets.hideResolved(values);
                 Resource resource = values.equals(defined.values()) ? defined
                         : Resource.of(defined.kind(), values, defined.source());
                 if (!resource.jndiName().isEmpty() && inScope.add(resource.jndiName())) {

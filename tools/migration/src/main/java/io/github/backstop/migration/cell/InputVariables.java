@@ -73,8 +73,7 @@ final class InputVariables {
 
     /** Returns an attribute's value as it may be reported and written, with each variable as <code>${NAME}</code>. */
     String attribute(String name, String text, Source at) {
-        if (FlatAttributes.isSecret(name, text)
-                || (name.equals("arbitraryProperties") && FlatAttributes.isSecret(text, ""))) {
+        if (Secrets.isSecret(name, text) || (name.equals("arbitraryProperties") && Secrets.isSecret(text, ""))) {
             return secret(text.strip(), at);
         }
         return (NEEDS_VALUE.matcher(name).matches() ? take(name, text, at) : keep(text, at, 0)).strip();
@@ -140,7 +139,7 @@ final class InputVariables {
     }
 
     private static boolean isSecret(Definition definition) {
-        return FlatAttributes.isSecret(definition.key(), definition.value());
+        return Secrets.isSecret(definition.key(), definition.value());
     }
 
     /** Returns a name that no other variable has. */

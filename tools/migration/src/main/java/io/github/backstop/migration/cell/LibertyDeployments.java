@@ -106,8 +106,7 @@ final class LibertyDeployments {
             }
         }
         String value = config.variables.peek(copy.get("value"));
-        if (value.contains("${") || FlatAttributes.isSecret(copy.get("name"), value)
-                || DataSourceReader.hasCredentials(value)) {
+        if (value.contains("${") || Secrets.holdsSecret(copy.get("name"), value)) {
             copy.attributes.remove("value");
         }
         copy.attributes.replaceAll((name, text) ->

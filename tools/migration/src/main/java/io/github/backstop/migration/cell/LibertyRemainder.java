@@ -18,6 +18,8 @@ import java.util.stream.Stream;
 
 /** The part of Liberty's configuration that is not IBM's adapter. It is kept, with variables for its passwords. */
 final class LibertyRemainder {
+    private static final String VALUE = "(?i)value|defaultValue";
+
     private final LibertyConfig config;
     private final ServerInput server;
     private final Set<String> adapters;
@@ -104,17 +106,35 @@ final class LibertyRemainder {
                 .flatMap(LibertyRemainder::values));
     }
 
+    /** Returns the expressions within secrets, because their variables are secrets too. */
     private static Stream<String> secretValues(XmlElement element) {
-        return Stream.concat(element.attributes.keySet().stream().filter(name -> FlatAttributes.isSecret(name, ""))
-                .map(element::get), element.children.stream().flatMap(LibertyRemainder::secretValues));
+        List<String> expressions = new ArrayList<>();
+        element.attributes.forEach((name, value) -> {
+            if (isSecret(element, name, value)) {
+                InputVariables.replace(value, body -> {
+                    expressions.add("${" + body + "}");
+                    return "";
+                });
+            }
+        });
+        return Stream.concat(expressions.stream(), element.children.stream().flatMap(LibertyRemainder::secretValues));
     }
 
-    /** @param secretValue whether the element defines a variable that is used as a password */
+    /** A variable, a property or a JNDI entry says in its name what its value is. */
+    private static boolean isSecret(XmlElement element, String name, String value) {
+        return Secrets.holdsSecret(name, value) || (name.matches(VALUE) && namesSecret(element));
+    }
+
+    private static boolean namesSecret(XmlElement element) {
+        return Stream.of("name", "jndiName", "id").anyMatch(key -> Secrets.isSecret(element.get(key), "")
+                || Secrets.isSecret(element.textOf(key), ""));
+    }
+
+    /** @param secretValue whether its value is a secret, as that of a variable that is used as a password */
     private ConfigElement copy(XmlElement element, boolean secretValue) {
         Map<String, String> attributes = new LinkedHashMap<>();
         element.attributes.forEach((name, value) -> {
-            boolean secret = name.matches("value|defaultValue")
-                    && (secretValue || FlatAttributes.isSecret(element.get("name"), ""));
+            boolean secret = secretValue && name.matches(VALUE);
             attributes.put(name, name.equals("classProviderRef") ? Stream.of(value.split("\\s*,\\s*", -1))
                     .map(id -> adapters.contains(id) ? "backstop" : id).collect(Collectors.joining(","))
                     : masked(element, name, value, secret));
@@ -124,17 +144,21 @@ final class LibertyRemainder {
             // The include is gone, and a value would outrank secrets.env in every other environment.
             attributes.put("defaultValue", attributes.remove("value"));
         }
-        return new ConfigElement(element.name(), attributes, masked(element, element.name(), element.text(), false),
-                element.children.stream().map(child -> copy(child, false)).toList());
+        // any attribute may also be written as a child
+        boolean secretChild = secretValue || namesSecret(element);
+        return new ConfigElement(element.name(), attributes,
+                masked(element, element.name(), element.text(), secretValue), element.children.stream()
+                        .map(child -> copy(child, secretChild && child.name().matches(VALUE))).toList());
     }
 
     private String masked(XmlElement element, String name, String value, boolean secret) {
         if (value.isEmpty() || value.matches("\\$\\{[^${}]+}|true|false")
-                || !(secret || FlatAttributes.isSecret(name, value)
-                || DataSourceReader.hasCredentials(value))) {
+                || !(secret || isSecret(element, name, value))) {
             return value;
         }
-        String owner = (element.name() + " " + element.get("id") + element.get("name")).strip();
+        String id = element.get("id") + element.get("name");
+        String owner = (element.name() + " " + (id.isEmpty() && name.matches(VALUE) ? element.get("jndiName") : id))
+                .strip();
         String variable = config.variables.claim(EnvironmentVariable.nameFor(owner + " " + name));
         secrets.put(variable, name + " of " + owner + " (" + element.source() + "); only for Liberty");
         return "${env." + variable + "}";

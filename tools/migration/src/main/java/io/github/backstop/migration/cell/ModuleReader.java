@@ -241,7 +241,7 @@ final class ModuleReader {
         String bound = origin == Origin.Type.LIBERTY && destination.isEmpty() ? linked : destination;
         Map<String, String> masked = new LinkedHashMap<>(found.declared());
         // the verdict must still see that a secret is an expression
-        masked.replaceAll((name, value) -> !FlatAttributes.isSecret(name, value) ? value
+        masked.replaceAll((name, value) -> !Secrets.isSecret(name, value) ? value
                 : value.contains("${") ? "${" + Resource.HIDDEN + "}" : Resource.HIDDEN);
         beans.add(new BeanBinding(application, path, bean, port, specification,
                 "Durable".equalsIgnoreCase(properties.get("subscriptionDurability")),

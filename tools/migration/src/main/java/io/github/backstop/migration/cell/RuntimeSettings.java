@@ -84,7 +84,7 @@ final class RuntimeSettings {
     }
 
     private static String obstacle(String name, String value) {
-        if (FlatAttributes.isSecret(name, value) || DataSourceReader.hasCredentials(value)) {
+        if (Secrets.holdsSecret(name, value)) {
             return "it is a secret, so set it yourself";
         }
         return value.contains("${") ? "its value " + value + " has a variable that is not defined"

@@ -54,10 +54,14 @@ public final class ApiUsage {
             "enterprise\\.inject\\.New", "CDI's @New; use a @Dependent bean",
             "management\\.j2ee\\..*|enterprise\\.deploy\\..*", "the management or deployment API of J2EE; use JMX"));
 
+    private static final Pattern RECEIVING = Pattern.compile("create\\w{0,13}(Consumer|Receiver|Browser|Subscriber)"
+            + "|springframework[./]jms[./]");
+
     private final Map<String, Path> vendorClasses = new TreeMap<>();
     private final Set<String> defined = new HashSet<>();
     private final Map<String, Path> platform = new TreeMap<>();
     private final Map<Namespace, Path> namespaces = new HashMap<>();
+    private boolean receives;
 
     public static boolean isScanned(String entry) {
         return entry.endsWith(".class") || (TEXT.matcher(entry).matches() && !METADATA.matcher(entry).matches());
@@ -91,6 +95,7 @@ public final class ApiUsage {
             text = withoutComments(text);
             impliedApis(entry, text).forEach(api -> platform.putIfAbsent(api, shown));
         }
+        receives = receives || (text.contains("jms") && RECEIVING.matcher(text).find());
         VENDOR.matcher(text).results().filter(found -> !SETTING.matcher(found.group()).matches())
                 .forEach(found -> vendorClasses.putIfAbsent(found.group().replace('/', '.'), shown));
         PLATFORM.matcher(text).results().forEach(found -> {
@@ -101,6 +106,11 @@ public final class ApiUsage {
                 namespaces.putIfAbsent(found.group(1).equals("javax") ? Namespace.JAVAX : Namespace.JAKARTA, shown);
             }
         });
+    }
+
+    /** Returns whether the code may take messages by itself. With Spring's JMS support, that cannot be ruled out. */
+    public boolean receivesMessages() {
+        return receives;
     }
 
     static String withoutComments(String text) {

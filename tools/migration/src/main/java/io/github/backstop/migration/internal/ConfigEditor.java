@@ -36,5 +36,10 @@ public interface ConfigEditor {
         }
     }
 
+    /** Returns why the server could not recover Backstop's transactions with the edited files. */
+    default List<Origin.Note> recoveryGaps() {
+        return List.of();
+    }
+
     Edits edit(EditPlan plan);
 }

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.migration.internal;
 
-/** Recommends Backstop's XA data source. Only the production profile writes it, and only for a cell. */
+/** Recommends Backstop's XA data source. It is written only for a cell, whose data sources are migrated. */
 public final class PostgresAdvice {
     public static final String DRIVER_CLASS = "org.postgresql.xa.PGXADataSource";
     public static final String BACKSTOP_CLASS = "io.github.backstop.postgresql.BackstopXADataSource";

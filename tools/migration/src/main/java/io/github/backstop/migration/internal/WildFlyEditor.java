@@ -34,22 +34,28 @@ public final class WildFlyEditor implements ConfigEditor {
      * @param archive    the name of its deployment; for a module, one that is made from its id
      * @param additions  of a script: the lines that add it
      * @param properties the names of those that are set
-     * @param transactions its transaction-support, or an empty string
      */
-    public record Adapter(String id, String archive, int line, Set<Integer> additions, Set<String> properties,
-                          String transactions) { }
+    public record Adapter(String id, String archive, int line, Set<Integer> additions, Set<String> properties) { }
 
     private final Path main;
     private final Map<Path, byte[]> files;
     private final boolean script;
     private final List<Adapter> adapters;
+    private final List<Origin.Note> recoveryGaps;
 
     /** @param files the input, and the scripts that it runs */
-    public WildFlyEditor(Path main, Map<Path, byte[]> files, boolean script, List<Adapter> adapters) {
+    public WildFlyEditor(Path main, Map<Path, byte[]> files, boolean script, List<Adapter> adapters,
+                         List<Origin.Note> recoveryGaps) {
         this.main = main;
         this.files = files;
         this.script = script;
         this.adapters = adapters;
+        this.recoveryGaps = recoveryGaps;
+    }
+
+    @Override
+    public List<Origin.Note> recoveryGaps() {
+        return recoveryGaps;
     }
 
     @Override
@@ -78,11 +84,6 @@ public final class WildFlyEditor implements ConfigEditor {
                     new Origin.Note(main.getFileName(), adapter.line(), "keeps " + name + (name.startsWith("startup")
                             ? ", which has no effect; a port retries a failed start by reconnectionRetryCount"
                             : ", which overrides the profile; remove it"))));
-            if (adapter.transactions().matches("(?i)(No|Local)Transaction")) {
-                notes.add(new Origin.Note(main.getFileName(), adapter.line(), "keeps transaction-support="
-                        + adapter.transactions() + ", so WildFly cannot recover its ports after a crash; "
-                        + "wildfly.cli avoids that"));
-            }
         }
         return Edits.of(main.getParent(), changed, "replace IBM's archive under its own name: " + adapters.stream()
                 .map(adapter -> "deploy --force " + deployment(adapter, namespace)).distinct()

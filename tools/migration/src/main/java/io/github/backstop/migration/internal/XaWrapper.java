@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Backstop's XA data sources, which the production profile writes where a driver's own can lose a row. */
+/** Backstop's XA data sources, which are written where a driver's own can lose a row. */
 public enum XaWrapper {
     POSTGRESQL(PostgresAdvice.BACKSTOP_CLASS, "backstop-postgresql.jar"),
     ANY("io.github.backstop.jdbc.CompletingXADataSource", "backstop-jdbc.jar");
@@ -83,16 +83,16 @@ public enum XaWrapper {
         return own;
     }
 
-    /** Follows the subject of a finding. */
-    public String advice(String driver, boolean written) {
+    /** Returns what the user must do or know, after the subject of a finding. PostgreSQL's needs neither. */
+    public Optional<String> advice(String driver) {
+        if (this == POSTGRESQL) {
+            return Optional.empty();
+        }
         String servers = Stream.of(TargetServer.values()).filter(server -> of(driver, server).isPresent())
                 .map(TargetServer::toString).collect(Collectors.joining(", "));
-        String what = written ? "gets " + className + " on " + servers + ", which finishes interrupted commits"
-                : "keeps the driver's XA class, with which a database stop during a commit can lose a row on " + servers
-                        + "; --profile production writes " + className + " instead";
-        return what + "; it has run with PostgreSQL, MariaDB and Derby, and never against Db2, Oracle or SQL Server"
-                + (driver.startsWith("com.microsoft.") ? "; the cell's driver is copied, and any from before mid-2024 "
-                        + "can misreport a failover on any server, so update it" : "")
-                + "; libraries/jdbc/README.md has the grants and timeouts to set";
+        return Optional.of("gets " + className + " on " + servers + ", which has never run against Db2, Oracle or SQL "
+                + "Server" + (driver.startsWith("com.microsoft.") ? "; the cell's driver is copied, and any from "
+                        + "before mid-2024 can misreport a failover on any server, so update it" : "")
+                + "; give its user the recovery grants in libraries/jdbc/README.md");
     }
 }

@@ -41,7 +41,7 @@ final class Attributes {
         if (resource.isActivationSpec()) {
             attributes.take("name"); // the port's
         }
-        attributes.withoutEffect("label", "name", "description", "category", "providerType");
+        attributes.drop("name", "description", "category", "providerType");
         return attributes;
     }
 
@@ -87,6 +87,11 @@ final class Attributes {
 
     void setDefault(String name, String value) {
         remaining.putIfAbsent(name, value);
+    }
+
+    /** Accounts for labels and for WebSphere's internals. They need no decision, so the report omits them. */
+    void drop(String... names) {
+        Stream.of(names).forEach(remaining::remove);
     }
 
     /** Lists attributes in the report that have no effect on messaging in WebSphere either. */

@@ -48,7 +48,8 @@ final class Credentials {
                 secrets.put(name, kept.get());
             } else if (origin.isUnresolved(value) || value.equals(Resource.HIDDEN)) {
                 secrets.put(name, placeholder(jndiName + "_" + name, name + " of " + from.subject(), value));
-                from.report(Kind.VARIABLE, "has " + name + "=" + value + ", which cannot be resolved; fill in "
+                from.report(Kind.VARIABLE, "has " + name + "=" + value + ", which "
+                        + (value.equals(Resource.HIDDEN) ? "holds a secret" : "cannot be resolved") + "; fill in "
                         + secrets.get(name).variable() + " in secrets.env");
             }
         });
@@ -138,16 +139,15 @@ final class Credentials {
         });
     }
 
-    /** The adapter refuses TLS that would trust any public certificate. The old JVM's trust store is not known. */
+    /** Without a peer name, any trusted certificate passes for the queue manager's, of which check warns. */
     void peerName(String jndiName, Attributes from, Map<String, String> properties, Map<String, Placeholder> secrets) {
-        boolean restricted = Stream.of("sslPeerName", "sslTrustStore", "sslSocketFactory", "ccdtURL")
+        boolean restricted = Stream.of("sslPeerName", "ccdtURL")
                 .anyMatch(name -> properties.containsKey(name) || secrets.containsKey(name));
         if (properties.containsKey("sslCipherSuite") && !restricted) {
             Placeholder peer = placeholder(jndiName + "_sslPeerName",
                     "distinguished name in the queue manager's certificate, such as CN=QM1, for " + from.subject());
             secrets.put("sslPeerName", peer);
-            from.report(Kind.TLS, "has neither a peer name nor a trust store of its own; fill in " + peer.variable()
-                    + " in secrets.env");
+            from.report(Kind.TLS, "has no peer name; fill in " + peer.variable() + " in secrets.env");
         }
     }
 

@@ -3,8 +3,8 @@ package io.github.backstop.migration.plan;
 
 import io.github.backstop.migration.cell.Resource;
 import io.github.backstop.migration.internal.Change;
+import io.github.backstop.migration.internal.DatabaseVendor;
 import io.github.backstop.migration.internal.DriverClass;
-import io.github.backstop.migration.internal.PostgresAdvice;
 import io.github.backstop.migration.internal.TargetServer;
 import io.github.backstop.migration.internal.XaWrapper;
 import java.util.ArrayList;
@@ -39,14 +39,12 @@ final class DataSources {
     private final Findings findings;
     private final UniqueNames names;
     private final Credentials credentials;
-    private final boolean production;
     private final DriverJars drivers = new DriverJars();
     private final Map<List<String>, DataSourcePlan> byNameAndAlias = new LinkedHashMap<>();
     private final Set<String> used = new HashSet<>();
     private final Map<String, List<Change>> refusals = new HashMap<>();
 
-    DataSources(Findings findings, UniqueNames names, Credentials credentials, boolean production) {
-        this.production = production;
+    DataSources(Findings findings, UniqueNames names, Credentials credentials) {
         this.findings = findings;
         this.names = names;
         this.credentials = credentials;
@@ -90,9 +88,8 @@ final class DataSources {
     private DataSourcePlan create(Resource dataSource, String jndiName, String alias, String isolation) {
         Attributes from = Attributes.of("data source", dataSource, findings);
         from.takeIf(ISOLATION, LEVELS.keySet().toArray(String[]::new));
-        from.withoutEffect("label", "provider.name", "provider.description", "provider.providerType",
-                DRIVER + "name", DRIVER + "description");
-        from.withoutEffect("internal to WebSphere", "relationalResourceAdapter", "datasourceHelperClassname");
+        from.drop("provider.name", "provider.description", "provider.providerType", DRIVER + "name",
+                DRIVER + "description", "relationalResourceAdapter", "datasourceHelperClassname");
         if (!alias.equals(Credentials.alias(dataSource))) {
             from.override("mapping.authDataAlias", alias, "a reference");
             from.override("authDataAlias", alias, "a reference");
@@ -112,13 +109,19 @@ final class DataSources {
         Map<String, Placeholder> secrets = new LinkedHashMap<>();
         credentials.signOn(jndiName, "user", from, properties, secrets);
         credentials.unresolved(jndiName, from, properties, secrets);
+        Optional<DatabaseVendor> vendor = DatabaseVendor.of(className);
+        if (vendor.isEmpty()) {
+            from.report(Finding.Kind.DATA_SOURCE, "has a driver that Backstop does not know; give it a socket timeout, "
+                    + "and turn on connection validation on Payara and WildFly");
+        } else if (xa) {
+            new DriverTimeouts(vendor.get(), driver, properties, secrets).add(from);
+        }
         int maximum = Numbers.isIn(from.peek(POOL_SIZE), 1, Integer.MAX_VALUE)
                 ? Integer.parseInt(from.take(POOL_SIZE)) : 10;
         Stream.of(Rules.DATA_SOURCE, Rules.POOLS).forEach(rules -> Rule.apply(rules, from));
         from.reportRemaining("set it on the new server's data source if you need it");
-        from.report(Finding.Kind.DATA_SOURCE, isolation.isEmpty() ? "gets the new server's isolation level and "
-                + "connection validation; check them, because WebSphere chose both for each database"
-                : "gets " + isolation + " as " + jndiName + ", and the new server's connection validation");
+        from.report(Finding.Kind.DATA_SOURCE, isolation.isEmpty() ? "gets the new server's isolation level; check it, "
+                + "because WebSphere chose one for each database" : "gets " + isolation + " as " + jndiName);
         XaWrapper.of(className, TargetServer.PAYARA).filter(any -> xa)
                 .ifPresent(wrapper -> advise(from, className, wrapper));
         return new DataSourcePlan(jndiName, names.claim(PoolPlan.nameOf(jndiName)), className, xa, maximum, jars,
@@ -133,18 +136,13 @@ final class DataSources {
     /** The other servers skip a property that the driver lacks. */
     private Set<TargetServer> refusing(String driver, boolean xa) {
         return TargetServer.ALL.stream().filter(server -> server == TargetServer.WILDFLY
-                        || (xa && production && XaWrapper.of(driver, server).equals(Optional.of(XaWrapper.ANY))))
+                        || (xa && XaWrapper.of(driver, server).equals(Optional.of(XaWrapper.ANY))))
                 .collect(Collectors.toSet());
     }
 
-    private void advise(Attributes from, String driver, XaWrapper wrapper) {
-        if (wrapper == XaWrapper.POSTGRESQL && !production) {
-            from.report(Finding.Kind.POSTGRESQL, PostgresAdvice.TEXT);
-            return;
-        }
-        // not a warning, which would change the exit code for those who do not move to Payara
-        from.report(Finding.Kind.DATA_SOURCE, wrapper.advice(driver, production));
-        if (production && wrapper.original().isEmpty()) {
+    private static void advise(Attributes from, String driver, XaWrapper wrapper) {
+        wrapper.advice(driver).ifPresent(advice -> from.report(Finding.Kind.DATA_SOURCE, advice));
+        if (wrapper.original().isEmpty()) {
             from.report(Finding.Kind.EXTERNAL_FILE, "needs " + wrapper.path() + "; copy it from the distribution's "
                     + "directory deploy");
         }

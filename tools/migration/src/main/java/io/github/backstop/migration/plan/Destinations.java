@@ -53,8 +53,8 @@ final class Destinations {
             properties.put("arbitraryProperties", arbitrary.entrySet().stream()
                     .map(one -> one.getKey() + "=\"" + one.getValue() + '"').collect(Collectors.joining(",")));
         }
-        from.withoutEffect("used by WebSphere's console only", "queueManagerHost", "queueManagerPort",
-                "serverConnectionChannelName", "userName", "password");
+        // only WebSphere's console uses these
+        from.drop("queueManagerHost", "queueManagerPort", "serverConnectionChannelName", "userName", "password");
         from.reportRemaining();
         from.reportRefusals(new AdapterRules(properties));
         String type = destination.isTopic() ? "Topic" : "Queue";

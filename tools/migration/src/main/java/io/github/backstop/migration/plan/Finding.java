@@ -51,7 +51,6 @@ public record Finding(Kind kind, Source source, String text, String brief) {
         SERVER_SETTING("BSTP2415W"),
         PROFILE("BSTP2416W"),
         EDITED("BSTP2417W"),
-        POSTGRESQL("BSTP2802W"),
         ORDER("BSTP2419I"),
         CLIENT_ID("BSTP5156W"),
         CONCURRENCY("BSTP5157W"),

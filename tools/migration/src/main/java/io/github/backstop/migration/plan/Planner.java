@@ -37,7 +37,7 @@ public final class Planner {
         this.namespace = namespace;
         this.cell = cell;
         this.server = server;
-        resources = new ServerResources(cell, server, production);
+        resources = new ServerResources(cell, server);
         findings = resources.findings;
         settings = new PortSettingsPlan(findings);
         setup = new SetupPlanner(server, resources, production);

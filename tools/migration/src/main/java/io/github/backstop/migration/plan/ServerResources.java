@@ -35,7 +35,7 @@ final class ServerResources {
     private final Cell cell;
     private final ServerConfig server;
 
-    ServerResources(Cell cell, ServerConfig server, boolean production) {
+    ServerResources(Cell cell, ServerConfig server) {
         this.cell = cell;
         this.server = server;
         origin = cell.origin();
@@ -44,7 +44,7 @@ final class ServerResources {
         Credentials credentials = new Credentials(cell.security(), server, origin);
         destinations = new Destinations(findings, credentials, origin);
         factories = new Factories(findings, jndiNames, credentials, origin);
-        dataSources = new DataSources(findings, jndiNames, credentials, production);
+        dataSources = new DataSources(findings, jndiNames, credentials);
         cell.dataSources(server).forEach(resource -> jndiNames.claim(resource.jndiName()));
         Map<String, Long> ports = server.ports().stream()
                 .collect(Collectors.groupingBy(ListenerPortConfig::connectionFactory, Collectors.counting()));

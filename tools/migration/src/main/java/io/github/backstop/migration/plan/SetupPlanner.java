@@ -103,6 +103,12 @@ final class SetupPlanner {
                     + "files are not edited for " + namespace + "; use the files that are written anew");
             return Optional.empty();
         }
+        if (!editor.recoveryGaps().isEmpty()) {
+            editor.recoveryGaps().forEach(gap -> findings.add(Finding.Kind.EDITED, new Source(gap.file(), gap.line()),
+                    "edited/ is not written, because WildFly would not recover " + gap.text()
+                            + ", or use wildfly.cli"));
+            return Optional.empty();
+        }
         ConfigEditor.Edits edits = editor.edit(plan);
         edits.notes().forEach(note -> findings.add(Finding.Kind.EDITED, new Source(note.file(), note.line()),
                 "the edited file " + note.text()));

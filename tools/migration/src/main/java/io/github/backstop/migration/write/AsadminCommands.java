@@ -51,6 +51,8 @@ public final class AsadminCommands {
         List<String> words = new ArrayList<>(List.of("create-jdbc-connection-pool", "--restype", dataSource.type(),
                 "--datasourceclassname", dataSource.className(), "--steadypoolsize", "0", "--maxpoolsize",
                 String.valueOf(dataSource.maximum())));
+        dataSource.validationTable().ifPresent(table -> words.addAll(List.of("--isconnectvalidatereq=true",
+                "--validationmethod", "table", "--validationtablename", table)));
         if (!dataSource.isolation().isEmpty()) {
             words.addAll(List.of("--isolationlevel", dataSource.isolation().replace("TRANSACTION_", "")
                     .replace('_', '-').toLowerCase(Locale.ROOT)));

@@ -13,13 +13,11 @@ import io.github.backstop.migration.plan.ServerPlan;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import org.apache.commons.io.file.PathUtils;
 
 /** Writes the input's own files with Backstop in place of IBM's adapter. */
 final class EditedFiles {
@@ -34,20 +32,7 @@ final class EditedFiles {
             return;
         }
         ConfigEditor.Edits edits = plan.setup().edits().get();
-        Path directory = server.resolve(DIRECTORY);
-        if (Files.exists(directory)) {
-            for (Path file : edits.files().keySet()) {
-                if (edits.root().resolve(file).toRealPath().startsWith(directory.toRealPath())) {
-                    throw new IOException(directory + " is also an input; choose another output directory");
-                }
-            }
-            PathUtils.deleteDirectory(directory); // a file of an earlier run would be copied with the others
-        }
-        Files.createDirectories(directory);
-        if (directory.getFileSystem().supportedFileAttributeViews().contains("posix")) {
-            // the files keep whatever passwords they had
-            Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwx------"));
-        }
+        Path directory = Files.createDirectories(server.resolve(DIRECTORY));
         for (Map.Entry<Path, byte[]> file : edits.files().entrySet()) {
             Files.createDirectories(directory.resolve(file.getKey()).getParent());
             Files.write(directory.resolve(file.getKey()), file.getValue());
@@ -76,9 +61,6 @@ final class EditedFiles {
             }
         }
         Path target = Files.createDirectories(directory).resolve(application.fileName());
-        if (Files.exists(target) && Files.isSameFile(target, application.archive().orElseThrow().file())) {
-            throw new IOException(target + " is also an input; choose another output directory");
-        }
         // for javax, nothing is converted
         ArchiveCopy.write(application.archive().orElseThrow(), modules, List.of(), Set.of(), Namespace.JAVAX, target);
     }

@@ -106,7 +106,8 @@ final class LibertyServer {
     private void dataSource(DataSourcePlan dataSource) {
         Map<String, String> attributes = sorted(Map.of("id", dataSource.name(), "isolationLevel",
                 dataSource.isolation(),
-                "jndiName", Dialect.text(dataSource.jndiName()), "type", dataSource.type()));
+                "jndiName", Dialect.text(dataSource.jndiName()), "type", dataSource.type(),
+                "validationTimeout", "5s"));
         attributes.remove("isolationLevel", "");
         xml.open("dataSource", attributes);
         xml.open("jdbcDriver", Map.of(dataSource.type(), dataSource.className())).open("library");

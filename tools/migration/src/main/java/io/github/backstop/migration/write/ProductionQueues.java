@@ -1,93 +1,131 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.migration.write;
 
+import io.github.backstop.migration.internal.JndiNames;
 import io.github.backstop.migration.internal.ProductionProfile;
+import io.github.backstop.migration.plan.ApplicationPlan;
 import io.github.backstop.migration.plan.DestinationPlan;
+import io.github.backstop.migration.plan.Placeholder;
 import io.github.backstop.migration.plan.PoolPlan;
 import io.github.backstop.migration.plan.PortPlan;
 import io.github.backstop.migration.plan.ServerPlan;
-import io.github.backstop.port.internal.origin.TrashName;
-import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The MQSC that goes with {@code profile=production}: IBM's client must not move a message before the port does. */
+/** The MQSC for the old server's queue managers: what the ports, the console and the applications need there. */
 final class ProductionQueues {
     static final String FILE = "production.mqsc";
 
-    private static final String SUFFIX = ".BACKOUT";
-    private static final int LONGEST_NAME = 48;
+    private static final String INTRODUCTION = """
+            * Run each part on its queue manager, after the old server has stopped.
+            * A DEFINE of an object that exists fails, and changes nothing. If a topic
+            * string has an object already, give that one the model queues and grants.
+            * Give each new queue the MAXMSGL of its messages, if that is above 4 MB.
+            * The grants name the user that logs in; change it if a channel rule or an
+            * MCAUSER maps it. A grant on a name replaces that user's generic profile.
+            * Where grants go by group, PRINCIPAL changes the user's primary group.
+            """;
 
-    private ProductionQueues() { }
+    /** A user of a queue manager. Either can be a variable, and the user can be empty. */
+    private record Login(String manager, String user) {
+
+        static Login of(Map<String, String> connection) {
+            String address = Stream.of("connectionNameList", "hostName", "port").filter(connection::containsKey)
+                    .map(name -> name + "=" + connection.get(name)).collect(Collectors.joining(", "));
+            return new Login(connection.getOrDefault("queueManager", address.isEmpty() ? "of the ports"
+                    : "at " + address), connection.getOrDefault("userName", ""));
+        }
+    }
+
+    private final Map<String, Map<String, String>> factories = new HashMap<>();
+    private final Map<String, Map<String, String>> destinations = new HashMap<>();
+    private final Map<String, QueueManagerCommands> byManager = new TreeMap<>();
+    private final boolean production;
+
+    private ProductionQueues(ServerPlan plan) {
+        production = plan.setup().production();
+        for (PoolPlan pool : plan.pools()) {
+            factories.put(pool.jndiName(), withVariables(pool.properties(), pool.secrets()));
+        }
+        for (DestinationPlan destination : plan.destinations()) {
+            destinations.put(destination.jndiName(), withVariables(destination.properties(), destination.variables()));
+        }
+    }
 
     static String script(ServerPlan plan) {
-        Map<String, DestinationPlan> destinations = plan.destinations().stream()
-                .collect(Collectors.toMap(DestinationPlan::jndiName, destination -> destination));
-        Map<String, PoolPlan> pools = new HashMap<>();
-        plan.pools().forEach(pool -> pools.put(pool.jndiName(), pool));
-        Map<String, Set<String>> byManager = new TreeMap<>();
-        for (PortPlan port : plan.ports()) {
-            byManager.computeIfAbsent(manager(port, pools.get(port.lookups().get("connectionFactoryLookup"))),
-                    name -> new LinkedHashSet<>()).add(commands(port,
-                    Optional.ofNullable(destinations.get(port.lookups().get("destinationLookup")))));
-        }
-        StringBuilder script = new StringBuilder("""
-                * For profile=production, each input queue needs BOTHRESH(0) and a BOQNAME.
-                * Run each part on its queue manager, after the old server has stopped.
-                * Where a queue has a BOQNAME that you want to keep, first delete the two
-                * lines that name the new one. Give the port's user authority on that queue.
-                * The console keeps deleted messages on the TRASH queue. Give it the limits of
-                * the backout queue, and complete its grant with the port's user. Delete its
-                * DEFINE if it exists already.
-                """);
-        byManager.forEach((manager, commands) -> script.append("\n* Queue manager ").append(Quoting.line(manager))
-                .append(".\n").append(String.join("", commands)));
+        ProductionQueues queues = new ProductionQueues(plan);
+        plan.ports().forEach(queues::port);
+        plan.applications().forEach(queues::application);
+        StringBuilder script = new StringBuilder(INTRODUCTION);
+        queues.byManager.forEach((manager, commands) -> script.append("\n* Queue manager ")
+                .append(Quoting.line(manager)).append(".\n").append(commands.text()));
         return script.toString();
     }
 
-    /** Returns its name or variable, or else its address. The factory is null if the port has none. */
-    private static String manager(PortPlan port, PoolPlan factory) {
-        Map<String, String> values = new HashMap<>(port.activation());
-        if (factory != null) {
-            values.putAll(factory.properties());
-            factory.secrets().forEach((name, value) -> values.put(name, "${" + value.variable() + "}"));
-        }
-        String address = Stream.of("connectionNameList", "hostName", "port").filter(values::containsKey)
-                .map(name -> name + "=" + values.get(name)).collect(Collectors.joining(", "));
-        return values.getOrDefault("queueManager", address.isEmpty() ? "of the ports" : "at " + address);
+    private static Map<String, String> withVariables(Map<String, String> known, Map<String, Placeholder> variables) {
+        Map<String, String> values = new HashMap<>(known);
+        variables.forEach((name, value) -> values.put(name, "${" + value.variable() + "}"));
+        return values;
     }
 
-    private static String commands(PortPlan port, Optional<DestinationPlan> destination) {
-        if (port.activation().getOrDefault("destinationType", "").endsWith("Topic")) {
-            return "* Port " + Quoting.line(port.name()) + " reads a topic: see docs/reference/topics.md.\n";
+    private QueueManagerCommands commands(Login login) {
+        QueueManagerCommands commands = byManager.computeIfAbsent(login.manager(), any -> new QueueManagerCommands());
+        commands.connect(login.user());
+        return commands;
+    }
+
+    private void port(PortPlan port) {
+        Map<String, String> activation = port.activation();
+        Map<String, String> connection = new HashMap<>(activation);
+        connection.putAll(factories.getOrDefault(port.lookups().get("connectionFactoryLookup"), Map.of()));
+        Login login = Login.of(connection);
+        Map<String, String> destination = destinations.getOrDefault(port.lookups().get("destinationLookup"), Map.of());
+        boolean retriesByTime = production && ProductionProfile.withoutRetryFor(activation).isEmpty();
+        if (!activation.getOrDefault("destinationType", "").endsWith("Topic")) {
+            String queue = destination.getOrDefault("baseQueueName",
+                    activation.getOrDefault("queueName", "<queue of port " + port.name() + ">"));
+            commands(login).read(login.user(), plain(queue), retriesByTime);
+            return;
         }
-        String queue = destination.map(one -> one.variables().containsKey("baseQueueName")
-                        ? "${" + one.variables().get("baseQueueName").variable() + "}"
-                        : one.properties().get("baseQueueName"))
-                .orElse(port.activation().getOrDefault("queueName", "?"));
-        String backout = queue.substring(0, Math.min(queue.length(), LONGEST_NAME - SUFFIX.length())) + SUFFIX;
-        List<String> lines = new ArrayList<>();
-        if (ProductionProfile.withoutRetryFor(port.activation()).isPresent()) {
-            lines.add("* Port " + port.name() + " cannot use retryFor: keep a BOTHRESH of 2 or more.");
-        } else {
-            lines.addAll(List.of("DISPLAY QLOCAL('" + queue + "') BOTHRESH BOQNAME",
-                    "DEFINE QLOCAL('" + backout + "') DEFPSIST(YES)",
-                    "ALTER QLOCAL('" + queue + "') BOQNAME('" + backout + "')",
-                    "ALTER QLOCAL('" + queue + "') BOTHRESH(0)"));
+        TopicObject topic = new TopicObject(plain(destination.getOrDefault("baseTopicName",
+                activation.getOrDefault("topicName", "${topic of port " + port.name() + "}"))));
+        boolean durable = activation.getOrDefault("subscriptionDurability", "").equalsIgnoreCase("Durable");
+        commands(login).subscribe(login.user(), topic, durable, production);
+    }
+
+    /** The code does not say which factory goes with which destination, so each of its users gets each grant. */
+    private void application(ApplicationPlan application) {
+        List<String> names = Stream.concat(application.modules().stream().flatMap(module -> Stream.concat(
+                        module.references().stream().map(ApplicationPlan.BoundReference::jndiName),
+                        module.module().components().lookups().stream())),
+                application.contents().strings().files().keySet().stream()).map(JndiNames::plain).distinct().toList();
+        List<Login> logins = names.stream().map(factories::get).filter(Objects::nonNull).map(Login::of).distinct()
+                .toList();
+        boolean oneManager = logins.stream().map(Login::manager).distinct().count() == 1;
+        boolean receives = application.archive().isEmpty() || application.contents().apis().receivesMessages();
+        for (Login login : logins) {
+            QueueManagerCommands commands = commands(login);
+            for (Map<String, String> destination : names.stream().map(destinations::get).filter(Objects::nonNull)
+                    .toList()) {
+                if (destination.containsKey("baseTopicName")) {
+                    commands.useTopic(login.user(), new TopicObject(plain(destination.get("baseTopicName"))), receives,
+                            oneManager);
+                    continue;
+                }
+                String owner = destination.getOrDefault("baseQueueManagerName", "");
+                commands.useQueue(login.user(), plain(destination.get("baseQueueName")), receives,
+                        owner.isEmpty() ? oneManager : owner.equals(login.manager()));
+            }
         }
-        lines.add("DEFINE QLOCAL('" + TrashName.of(queue) + "') DEFPSIST(YES)");
-        lines.add("* SET AUTHREC PROFILE('" + TrashName.of(queue) + "') OBJTYPE(QUEUE) PRINCIPAL('<user>') "
-                + "AUTHADD(GET,BROWSE,INQ,PUT,PASSALL)");
-        boolean known = queue.matches("[\\w./%]{1,48}");
-        return (known ? "" : "* Put in the queue of port " + Quoting.line(port.name()) + ", and remove the stars.\n")
-                + lines.stream().map(line -> (known ? "" : "* ") + Quoting.line(line) + "\n")
-                        .collect(Collectors.joining());
+    }
+
+    /** IBM's client also takes a URI for a name. */
+    private static String plain(String name) {
+        return name.replaceFirst("^(?:queue://[^/]*/|topic://)([^?]*).*", "$1");
     }
 }

@@ -74,7 +74,8 @@ final class Report {
         return plan.placeholders().stream().filter(secret -> !present.contains(secret.variable()))
                 .map(Report::entry)
                 .collect(Collectors.joining("", existing.isEmpty()
-                        ? "# Fill these in and put them into the new server's environment.\n" : "", ""));
+                        ? "# Fill these in, each in single quotes. Write '' for a value that is to stay empty.\n"
+                        : "", ""));
     }
 
     /** A shell needs some values quoted and Liberty takes quotes literally, so only a plain default is filled in. */

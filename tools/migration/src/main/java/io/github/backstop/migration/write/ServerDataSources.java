@@ -19,8 +19,7 @@ final class ServerDataSources {
     static List<DataSourcePlan> of(ServerPlan plan, TargetServer server) {
         Dialect dialect = new Dialect(server, plan);
         return plan.dataSources().stream().map(source -> {
-            Optional<XaWrapper> wrapper = XaWrapper.of(source.className(), server)
-                    .filter(any -> source.xa() && plan.setup().production());
+            Optional<XaWrapper> wrapper = XaWrapper.of(source.className(), server).filter(any -> source.xa());
             Map<String, String> properties = dialect.properties(source);
             return new DataSourcePlan(source.jndiName(), source.name(),
                     wrapper.map(XaWrapper::className).orElse(source.className()), source.xa(), source.maximum(),

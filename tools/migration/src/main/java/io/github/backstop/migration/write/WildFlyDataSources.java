@@ -33,6 +33,8 @@ final class WildFlyDataSources {
                 + (dataSource.xa() ? ", xa-datasource-class=" + dataSource.className()
                         : ", datasource-class=" + UNPOOLED.getOrDefault(dataSource.className(), dataSource.className()))
                 + attribute("transaction-isolation", dataSource.isolation().isEmpty() ? null : dataSource.isolation())
+                + dataSource.validationTable().map(table -> ", validate-on-match=true"
+                        + attribute("check-valid-connection-sql", "select 1 from " + table + " where 1 = 0")).orElse("")
                 + attribute("user-name", properties.remove("user"))
                 + attribute("password", properties.remove("password")) + ")");
         properties.forEach((property, value) -> lines.add(address

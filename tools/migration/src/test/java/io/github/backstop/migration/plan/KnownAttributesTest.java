@@ -22,7 +22,7 @@ class KnownAttributesTest {
             clientId sslType sslConfiguration authDataAlias mapping.authDataAlias xaRecoveryAuthAlias userName
             authenticationAlias XAEnabled specifiedPriority specifiedExpiry useNativeEncoding integerEncoding
             destination destinationType destinationLookup connectionFactoryLookup useJNDI maxPoolDepth maxMessages
-            was_stopEndpointIfDeliveryFails was_failureDeliveryCount WAS_EndpointInitialState description category"""
+            was_stopEndpointIfDeliveryFails was_failureDeliveryCount WAS_EndpointInitialState"""
             .split("\\s+"))).distinct().toList();
 
     @ParameterizedTest
@@ -39,8 +39,10 @@ class KnownAttributesTest {
                         .collect(Collectors.joining(" ", "jndiName='jms/X' ", "")));
             }
 
+            // only WebSphere's console uses these two of a destination
             assertThat(cell.plan().toString()).as("seed " + seed)
-                    .contains(names.stream().map(name -> "~" + name + "~").toList());
+                    .contains(names.stream().filter(name -> !(type.matches("MQQueue|MQTopic")
+                            && name.matches("userName|queueManagerPort"))).map(name -> "~" + name + "~").toList());
         }
     }
 }

@@ -26,10 +26,6 @@ public final class Advice {
             lines.add("BSTP2405I to outlast outages, consider --profile production, or retryFor=900 with BOTHRESH(0); "
                     + "one session then keeps the order");
         }
-        if (plan.setup().production()) {
-            lines.add("BSTP2416W the ports have profile=production, which needs BOTHRESH(0) and a BOQNAME on each "
-                    + "input queue; review production.mqsc and run it");
-        }
         plan.setup().edits().ifPresent(edits -> lines.add("BSTP2413I to stay on this kind of server, compare edited/ "
                 + "with " + edits.root() + ", copy it there, and " + edits.installation()
                 + (plan.origin().type() == Origin.Type.WILDFLY && !plan.applications().isEmpty()
@@ -42,9 +38,9 @@ public final class Advice {
         }
         List<String> old = plan.origin().liberty().features().stream().filter(LibertyFeatures::isTooOldForConsole)
                 .toList();
-        lines.add("BSTP2418I install the console with <server>-console, to start stopped ports and serve "
-                + "/backstop/health" + (old.isEmpty() || plan.namespace() != plan.origin().namespace() ? ""
-                        : ". On Liberty, first raise " + old + " to the level of its features"));
+        lines.add("BSTP2418I fill in secrets.env, give production.mqsc to the MQ administrator, and run "
+                + "setup/production/install.sh" + (old.isEmpty() || plan.namespace() != plan.origin().namespace() ? ""
+                        : ". On Liberty, first raise " + old + " to the level of the console's features"));
         return lines;
     }
 

@@ -1,0 +1,163 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.migration;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.github.backstop.connector.internal.authority.Authority;
+import io.github.backstop.connector.internal.authority.Feature;
+import io.github.backstop.connector.internal.authority.Resource;
+import io.github.backstop.qmgr.EmbeddedQueueManager;
+import java.io.BufferedReader;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.io.StringReader;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Runs production.mqsc on a queue manager that has the old server's queues. */
+class QueueManagerScriptTest {
+    private static final String PROFILE = "--profile=production";
+    private static final List<Feature> FEATURES = List.of(Feature.DELIVERY, Feature.POISON, Feature.MONITORING,
+            Feature.ACTIONS, Feature.OUTAGE_DETECTION, Feature.DURABLE_SUBSCRIPTION, Feature.SUBSCRIPTION_ACTIONS);
+
+    private final EmbeddedQueueManager mq = EmbeddedQueueManager.named("QM1").user("claims", "secret").mqsc("""
+            DEFINE QLOCAL(CLAIMS.IN) BOTHRESH(3) BOQNAME(OLD.BOQ)
+            DEFINE QLOCAL(OLD.BOQ)
+            DEFINE QLOCAL(REPLIES)
+            DEFINE QLOCAL(OTHERS)
+            DEFINE QLOCAL(DEAD)
+            ALTER QMGR DEADQ(DEAD)
+            ALTER QMODEL(SYSTEM.DURABLE.MODEL.QUEUE) BOTHRESH(7)""").start();
+    private final TestCell cell;
+    private final Path directory;
+
+    QueueManagerScriptTest(@TempDir Path directory) throws IOException {
+        this.directory = directory;
+        cell = new TestCell(directory).factory("authDataAlias='mq'", "")
+                .write("security.xml", "<Security><authDataEntries alias='mq' userId='claims'/></Security>");
+    }
+
+    @AfterEach
+    void stop() {
+        mq.close();
+    }
+
+    private String apply(String... options) throws IOException {
+        cell.migrate(options);
+        mq.mqsc(cell.written("production.mqsc"));
+        return cell.written("production.mqsc");
+    }
+
+    private String display(String command) throws IOException {
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        int exit = mq.mqscPrompt(new BufferedReader(new StringReader("DISPLAY " + command)),
+                new PrintStream(out, true, StandardCharsets.UTF_8));
+        assertThat(exit).as(out.toString(StandardCharsets.UTF_8)).isZero();
+        return out.toString(StandardCharsets.UTF_8);
+    }
+
+    private List<String> granted(String type, String name) throws IOException {
+        String answer = display("ENTAUTH PRINCIPAL('claims') OBJTYPE(" + type + ")"
+                + (name.isEmpty() ? "" : " OBJNAME('" + name + "')"));
+        return List.of(answer.replaceFirst("(?s).*AUTHLIST\\(([^)]*)\\).*", "$1").split(",\\s*"));
+    }
+
+    private void assertGranted(String type, String name, Resource resource) throws IOException {
+        assertThat(granted(type, name)).as(name).containsExactlyInAnyOrderElementsOf(
+                Feature.needed(FEATURES, resource).stream().map(Authority::name).toList());
+    }
+
+    private void subscribe(String topic, String durability) throws IOException {
+        cell.resource("MQTopic", "jndiName='jms/T' baseTopicName=\"" + topic + "\"")
+                .replace(TestCell.SERVER, "jms/ClaimsIn", "jms/T")
+                .ejbJar("3.0", "subscriptionDurability=" + durability);
+    }
+
+    @ParameterizedTest
+    @CsvSource({PROFILE + ", 0", "--target=jakarta, 3"})
+    void aQueueKeepsItsBackoutQueueAndItsUserGetsWhatThePortAndTheConsoleNeed(String option, int threshold)
+            throws IOException {
+        apply(option);
+
+        assertThat(display("QLOCAL(CLAIMS.IN) BOTHRESH BOQNAME"))
+                .contains("BOQNAME(OLD.BOQ)", "BOTHRESH(" + threshold + ")");
+        assertGranted("QMGR", "", Resource.QUEUE_MANAGER);
+        assertGranted("QUEUE", "CLAIMS.IN", Resource.INPUT);
+        assertGranted("QUEUE", "CLAIMS.IN.TRASH", Resource.TRASH);
+    }
+
+    @Test
+    void theGrantsWhoseQueuesTheCellLacksNeedOnlyTheirNames() throws IOException {
+        List<String> open = apply(PROFILE).lines().filter(line -> line.startsWith("* SET")).toList();
+
+        assertThat(open).hasSize(2);
+        open.forEach(line -> mq.mqsc(line.substring(2).replace("<BOQNAME of CLAIMS.IN>", "OLD.BOQ")
+                .replace("<DEADQ>", "DEAD")));
+        assertGranted("QUEUE", "OLD.BOQ", Resource.BACKOUT);
+        assertGranted("QUEUE", "DEAD", Resource.DEAD_LETTER);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"jakarta/jms/Session createProducer, INQ PUT",
+        "jakarta/jms/Session createConsumer, GET BROWSE INQ PUT"})
+    void anApplicationGetsTheQueuesThatItNames(String call, String authorities) throws IOException {
+        cell.resource("MQQueue", "jndiName='jms/Replies' baseQueueName='REPLIES'")
+                .resource("MQQueue", "jndiName='jms/Others' baseQueueName='OTHERS'");
+        Path ear = new TestInput(directory).write("claims.ear", TestInput.zip("claims-ejb.jar", TestInput.zip("A.class",
+                TestInput.classWithStrings(call, "jms/Replies", "jms/ClaimsQCF"))));
+
+        assertThat(apply("--ear", ear.toString())).doesNotContain("OTHERS");
+        assertThat(granted("QUEUE", "REPLIES")).containsExactlyInAnyOrder(authorities.split(" "));
+    }
+
+    @ParameterizedTest
+    @CsvSource({PROFILE + ", 0", "--target=jakarta, 7"})
+    void aDurableSubscriberGetsItsObjects(String option, int threshold) throws IOException {
+        subscribe("prices/eu/#", "Durable");
+        apply(option);
+
+        assertThat(display("TOPIC('TOPIC.prices.eu')")).contains("TOPICSTR(prices/eu)",
+                "MDURMDL(TOPIC.prices.eu.DURABLE)");
+        assertThat(display("QMODEL('TOPIC.prices.eu.DURABLE')")).contains("BOTHRESH(" + threshold + ")",
+                "BOQNAME(TOPIC.prices.eu.BOQ)", "DEFTYPE(PERMDYN)", "MAXDEPTH(999999999)");
+        assertGranted("TOPIC", "TOPIC.prices.eu", Resource.TOPIC);
+        assertGranted("QUEUE", "TOPIC.prices.eu.BOQ", Resource.BACKOUT);
+        assertGranted("QUEUE", "TOPIC.prices.eu.BOQ.TRASH", Resource.TRASH);
+        mq.mqsc("DEFINE QLOCAL(SYSTEM.MANAGED.DURABLE.1)");
+        assertGranted("QUEUE", "SYSTEM.MANAGED.DURABLE.1", Resource.DURABLE_QUEUE);
+    }
+
+    @Test
+    void aNonDurableSubscriberKeepsAThreshold() throws IOException {
+        subscribe("prices", "NonDurable");
+        apply(PROFILE);
+
+        assertThat(display("TOPIC('TOPIC.prices')")).contains("MNDURMDL(TOPIC.prices.NDURABLE)");
+        assertThat(display("QMODEL('TOPIC.prices.NDURABLE')")).contains("BOTHRESH(3)");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"it's') REPLACE DESCR('x", "a.b", "preise/münchen",
+        "a/very/long/topic/string/that/exceeds/the/length/of/any/name"})
+    void anyTopicStringStaysText(String topic) throws IOException {
+        subscribe(topic, "Durable");
+        apply(PROFILE);
+
+        assertThat(display("TOPIC('TOPIC.*') TOPICSTR")).contains("TOPICSTR(" + topic + ")");
+    }
+
+    @Test
+    void theRootOfAllTopicsIsLeftAlone() throws IOException {
+        subscribe("#", "Durable");
+
+        assertThat(apply(PROFILE).lines()).noneMatch(line -> line.startsWith("DEFINE"));
+    }
+}
