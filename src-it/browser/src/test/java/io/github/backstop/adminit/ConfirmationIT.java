@@ -118,6 +118,40 @@ class ConfirmationIT {
         assertThat(browser.texts(ROWS + ":has(:checked) th")).isEmpty();
     }
 
+    @Test
+    void aRefusedExportOrDownloadIsAPage() {
+        openList("PARCELS", 10);
+        tick(1);
+        browser.click("[value=export]");
+        browser.awaitText("h1", "Export 1 message");
+        installation.queueManager().mqsc("ALTER QLOCAL(PARCELS.BOQ) GET(DISABLED)");
+        try {
+            browser.click("main form .primary");
+            browser.awaitText("main", "Request refused", "MQRC_GET_INHIBITED");
+        } finally {
+            installation.queueManager().mqsc("ALTER QLOCAL(PARCELS.BOQ) GET(ENABLED)");
+        }
+
+        browser.visit(installation.url("api/failed-message/body?id=ID:" + "ab".repeat(24)));
+        browser.awaitText("main", "Not found", "is not on a backout or dead-letter queue");
+        browser.click("main .button");
+        browser.awaitText("h1", "History");
+    }
+
+    @Test
+    void aRefusedActionSpeaksOfThePage() {
+        Object earlierToken = browser.run("return fetch(arguments[0]).then(answer => answer.json())"
+                + ".then(session => session.token)", installation.url("api/session"));
+        installation.logIn(Installation.OPERATOR, "dead-letters?name=LP.PARCELS");
+        browser.type("#most", "0");
+        browser.click("[data-action=try-redrive]");
+        browser.awaitText("#answer", "invalid value '0' for \"Message limit\"");
+
+        browser.run("document.getElementById('main').dataset.token = arguments[0]", earlierToken);
+        browser.click("[data-action=try-redrive]");
+        browser.awaitText("#answer", "Nothing was done", "Reload the page");
+    }
+
     private static List<String> openList(String queue, int size) {
         await().untilAsserted(() -> {
             browser.visit(installation.url("messages?port=LP." + queue));
