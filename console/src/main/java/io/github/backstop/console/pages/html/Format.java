@@ -3,6 +3,7 @@ package io.github.backstop.console.pages.html;
 
 import io.github.backstop.port.internal.cause.CauseLine;
 import io.github.backstop.port.internal.cause.Variants;
+import io.github.backstop.port.internal.origin.IdSearch;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Locale;
@@ -62,7 +63,7 @@ public final class Format {
 
     /** The ids of one queue manager differ only at their end. */
     public static String shortId(String id) {
-        return id.length() <= 24 ? id : "…" + id.substring(id.length() - 16);
+        return id.length() <= 24 ? id : "…" + id.substring(id.length() - IdSearch.ENDING_LENGTH);
     }
 
     public static String or(String text, String ifEmpty) {
