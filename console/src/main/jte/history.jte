@@ -12,7 +12,7 @@
 @template.layout.page(visit = visit, title = "History", section = "history", content = @`
   <div class="heading">
     <h1>History</h1>
-    @if(visit.operator() && !visit.get("messageId").isEmpty())
+    @if(visit.operator() && page.isOfOneMessage())
       <p class="buttons"><button class="danger" data-action="erase-history" data-message="${visit.get("messageId")}"
           >Erase this message's history</button></p>
     @endif

@@ -12,12 +12,14 @@ import io.github.backstop.console.api.model.RedriveStatus;
 import io.github.backstop.console.deadletters.DeadLetters;
 import io.github.backstop.console.deadletters.RedriveWish;
 import io.github.backstop.console.failures.BulkJobs;
+import io.github.backstop.console.failures.FailedMessages;
 import io.github.backstop.console.failures.Redrives;
 import io.github.backstop.console.log.ConsoleMessage;
 import io.github.backstop.console.security.Caller;
 import io.github.backstop.fleet.internal.journal.Announcement;
 import io.github.backstop.fleet.internal.journal.Journal;
 import io.github.backstop.fleet.internal.journal.OperatorAction;
+import io.github.backstop.port.internal.origin.IdSearch;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.servlet.http.HttpServletRequest;
@@ -51,6 +53,8 @@ public class DeadLetterResource {
     private BulkJobs jobs;
     @Inject
     private Journal journal;
+    @Inject
+    private FailedMessages failed;
     @Inject
     private HttpServletRequest request;
 
@@ -91,8 +95,9 @@ public class DeadLetterResource {
         String messageId = MessageIds.of(id);
         return new PortAudit(request, port, "redrive of message " + messageId).run(operator -> {
             RedriveWish wish = parameters.forMessage(messageId);
+            failed.joinHistories();
             return new Announcement(journal, new OperatorAction(operator, port, "", "redriven",
-                    wish.dryRun() ? List.of() : List.of(MessageIds.withoutQualifier(messageId))))
+                    wish.dryRun() ? List.of() : List.of(IdSearch.whole(messageId))))
                     .around(() -> letters.redrive(port, wish, operator));
         });
     }
@@ -101,9 +106,11 @@ public class DeadLetterResource {
     @Path(ConsoleApi.PORT + "/redrive")
     @Operation(summary = "Start a job that redrives the matching dead letters, each in its own unit of work.")
     public Message startRedrive(@PathParam("port") String port, @BeanParam RedriveParameters parameters) {
-        return new PortAudit(request, port, "redrive all")
-                .run(operator -> new Redrives(letters, jobs).start(port, parameters.forMessage(""),
-                        ConsoleApi.requester(request)));
+        return new PortAudit(request, port, "redrive all").run(operator -> {
+            RedriveWish wish = parameters.forMessage("");
+            failed.joinHistories();
+            return new Redrives(letters, jobs).start(port, wish, ConsoleApi.requester(request));
+        });
     }
 
     @GET

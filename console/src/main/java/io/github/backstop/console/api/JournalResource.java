@@ -57,6 +57,7 @@ public class JournalResource {
     public JournalPage listHistory(@QueryParam("port") @DefaultValue("") String port,
             @Parameter(description = "FAILURE, MOVE, EVENT or ACTION. ACTION alone is the audit.")
             @QueryParam("kind") List<String> kinds,
+            @Parameter(description = "An id in any case, with or without ID:, or its last 16 characters.")
             @QueryParam("messageId") @DefaultValue("") String messageId,
             @Parameter(description = "The id of a job.") @QueryParam("job") @DefaultValue("") String job,
             @Parameter(description = "A page's next.") @QueryParam("before") @Accepts(ValueRule.ENTRY_ID) Long before,
@@ -82,14 +83,15 @@ public class JournalResource {
         Requester requester = ConsoleApi.requester(request);
         requester.requireOperator("erase the history");
         int erased = journal.erase(ParameterCheck.required("id", id), requester.name());
-        PortErasure ports = PortErasure.of(fleet, id);
+        List<PortErasure> ports = journal.allIds(id).stream().map(one -> PortErasure.of(fleet, one)).toList();
         messages.forgetCauses();
         String done = "Erased " + erased + (erased == 1 ? " entry" : " entries") + " of message " + id + ".";
-        if (!ports.leftOut().isEmpty()) {
-            throw new PortRefusedException(done + " These may still remember it: " + String.join(", ", ports.leftOut())
+        List<String> leftOut = ports.stream().flatMap(one -> one.leftOut().stream()).distinct().toList();
+        if (!leftOut.isEmpty()) {
+            throw new PortRefusedException(done + " These may still remember it: " + String.join(", ", leftOut)
                     + ". Erase it again, or restart the application if its adapter is of 0.13.0 or earlier.");
         }
-        if (erased == 0 && !ports.known()) {
+        if (erased == 0 && ports.stream().noneMatch(PortErasure::known)) {
             throw new NoSuchElementException("the journal has no failure, move or event of message " + id);
         }
         return new Message(done);

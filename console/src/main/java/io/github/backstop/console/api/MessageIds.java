@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.console.api;
 
-import java.util.Locale;
 import java.util.regex.Pattern;
 
 /** GlassFish refuses any path that has a colon, so a path may have an IBM MQ message id without its prefix. */
@@ -12,11 +11,5 @@ final class MessageIds {
 
     static String of(String segment) {
         return BARE.matcher(segment).matches() ? "ID:" + segment : segment;
-    }
-
-    /** Returns the id by which the journal knows a message on IBM MQ that shares it with others. */
-    static String withoutQualifier(String name) {
-        return name.matches("ID:\\p{XDigit}{48}(-.*)?")
-                ? "ID:" + name.substring("ID:".length()).split("-", 2)[0].toLowerCase(Locale.ROOT) : name;
     }
 }

@@ -11,6 +11,7 @@ import io.github.backstop.console.api.model.OpenRecords;
 import io.github.backstop.console.api.model.PortMessage;
 import io.github.backstop.console.api.model.QueuedMessage;
 import io.github.backstop.console.failures.BulkJobs;
+import io.github.backstop.console.failures.FailedMessages;
 import io.github.backstop.console.log.ConsoleMessage;
 import io.github.backstop.console.retrying.RetryingMessages;
 import io.github.backstop.console.security.Caller;
@@ -23,6 +24,7 @@ import io.github.backstop.fleet.internal.member.Fleet;
 import io.github.backstop.fleet.internal.ports.MemberView;
 import io.github.backstop.fleet.internal.ports.Ports;
 import io.github.backstop.fleet.internal.queues.PortResend;
+import io.github.backstop.port.internal.origin.IdSearch;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.servlet.http.HttpServletRequest;
@@ -66,6 +68,8 @@ public class PortMessageResource {
     private BulkJobs jobs;
     @Inject
     private Journal journal;
+    @Inject
+    private FailedMessages failed;
     @Inject
     private MBeanServer server;
     @Inject
@@ -144,6 +148,7 @@ public class PortMessageResource {
             @QueryParam("permanently") @Accepts(ValueRule.FLAG) @DefaultValue("false") Boolean permanently) {
         String messageId = MessageIds.of(id);
         String where = place.isBlank() ? "" : " (" + place + ")";
+        joinHistoriesOn(place);
         Response answer = DeleteAnswer.of(new PortAudit(request, port, "delete of message " + messageId + where),
                 () -> jobs.deleteOfPort(port, place, messageId, permanently, ConsoleApi.requester(request)),
                 job -> "message " + messageId + " was deleted" + (permanently ? " permanently" : ""));
@@ -159,6 +164,7 @@ public class PortMessageResource {
     public Message resendMessage(@PathParam("port") String port, @PathParam("messageId") String id,
             @QueryParam("place") @Accepts(ValueRule.PLACE) @DefaultValue("") String place) {
         String messageId = MessageIds.of(id);
+        joinHistoriesOn(place);
         return act("resend", port, messageId, place,
                 operator -> new PortResend(server, journal).resend(port, place, messageId, operator));
     }
@@ -173,6 +179,12 @@ public class PortMessageResource {
         return done;
     }
 
+    private void joinHistoriesOn(String place) {
+        if (!isInput(place)) {
+            failed.joinHistories();
+        }
+    }
+
     private static boolean isInput(String place) {
         return place.isBlank() || place.strip().equalsIgnoreCase("INPUT");
     }
@@ -181,7 +193,7 @@ public class PortMessageResource {
         String where = place.isBlank() ? "" : " (" + place + ")";
         return new PortAudit(request, port, verb + " of message " + messageId + where).run(operator ->
                 new Announcement(journal, new OperatorAction(operator, port, "", PARTICIPLES.get(verb) + where,
-                        List.of(MessageIds.withoutQualifier(messageId)))).around(() -> action.apply(operator)));
+                        List.of(IdSearch.whole(messageId)))).around(() -> action.apply(operator)));
     }
 
     private Optional<LastFailure> failure(String port, String messageId) {
@@ -191,7 +203,7 @@ public class PortMessageResource {
     /** The port remembers its latest failures only, and none from before a restart. */
     private Optional<LastFailure> journalled(String port, String messageId) {
         try {
-            return LastFailure.of(journal.failures(new MessageKey(messageId, "")).stream()
+            return LastFailure.of(journal.failures(new MessageKey(IdSearch.whole(messageId), "")).stream()
                     .filter(entry -> entry.port().equals(port)).toList());
         } catch (JournalUnavailableException down) {
             return Optional.empty(); // these routes work without a journal

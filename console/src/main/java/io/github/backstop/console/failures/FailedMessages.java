@@ -51,6 +51,9 @@ public interface FailedMessages {
     /** Drops what is remembered of the journal, after entries were erased from it. */
     void forgetCauses();
 
+    /** Call it before a dead letter is taken by its queue's name. Once it has gone, nothing leads to its old id. */
+    void joinHistories();
+
     /** Reads what has changed on the queues, and waits for that. */
     void refresh();
 }

@@ -9,6 +9,7 @@ import io.github.backstop.fleet.internal.journal.HistoryQuery;
 import io.github.backstop.fleet.internal.journal.Journal;
 import io.github.backstop.fleet.internal.journal.JournalEntry;
 import io.github.backstop.fleet.internal.journal.JournalStatus;
+import io.github.backstop.port.internal.origin.IdSearch;
 import jakarta.inject.Inject;
 import jakarta.servlet.annotation.WebServlet;
 import java.util.List;
@@ -25,7 +26,14 @@ public class HistoryServlet extends ViewServlet {
     @Inject transient Journal journal;
 
     /** @param older the next page, if there is one */
-    public record Page(Visit visit, List<JournalEntry> entries, Optional<Link> older, JournalStatus journal) { }
+    public record Page(Visit visit, List<JournalEntry> entries, Optional<Link> older, JournalStatus journal) {
+
+        /** Returns whether the filter is a whole id. The end of one may fit several messages. */
+        public boolean isOfOneMessage() {
+            String id = visit.get("messageId");
+            return !id.isBlank() && IdSearch.ending(id).isEmpty();
+        }
+    }
 
     @Override
     protected View view(Visit visit) {

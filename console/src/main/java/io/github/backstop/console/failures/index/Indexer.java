@@ -171,6 +171,10 @@ public final class Indexer implements AutoCloseable {
         return context.index();
     }
 
+    public OtherIds otherIds() {
+        return new OtherIds(context);
+    }
+
     public Instant now() {
         return context.clock().instant();
     }

@@ -37,6 +37,8 @@ import java.util.stream.Stream;
 /** Counts and groups come from the buckets, so their cost does not grow with the number of messages. */
 public final class IndexedFailedMessages implements FailedMessages {
     private static final Duration SHORT_SEARCH = Duration.ofMillis(300);
+    /** A deep or silent queue must not hold up an operator for the sake of the history. */
+    private static final Duration BEFORE_AN_ACTION = Duration.ofSeconds(5);
 
     private final Indexer indexer;
     private final Selector selector;
@@ -182,6 +184,11 @@ public final class IndexedFailedMessages implements FailedMessages {
         indexer.queues().forEach(TrackedQueue::expire);
         searches.forgetFinished();
         refresh();
+    }
+
+    @Override
+    public void joinHistories() {
+        indexer.refresh(BEFORE_AN_ACTION);
     }
 
     @Override

@@ -2,6 +2,7 @@
 package io.github.backstop.fleet.internal.journal;
 
 import io.github.backstop.formats.internal.TextCut;
+import io.github.backstop.port.internal.origin.IdSearch;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -43,7 +44,7 @@ final class EntryInserts {
         Map<MessageKey, Integer> looping = new HashMap<>();
         for (PendingEntry entry : batch.entries()) {
             for (String messageId : entry.messageIds()) {
-                MessageKey key = new MessageKey(TextCut.within(messageId, MAX_KEY_LENGTH), key(entry, "fingerprint"));
+                MessageKey key = new MessageKey(stored(messageId), key(entry, "fingerprint"));
                 rows.add(row(entry, key));
                 if (entry.deliveryCount() > ATTEMPTS_KEPT && !messageId.isEmpty()) {
                     looping.put(key, entry.deliveryCount());
@@ -63,7 +64,7 @@ final class EntryInserts {
     /** Writes entries that never wait in the backlog, because they belong to the caller's transaction. */
     void insert(Connection connection, List<PendingEntry> entries) throws SQLException {
         Sql.batch(connection, INSERT, entries.stream().flatMap(entry -> entry.messageIds().stream()
-                .map(id -> row(entry, new MessageKey(TextCut.within(id, MAX_KEY_LENGTH), "")))).toList());
+                .map(id -> row(entry, new MessageKey(stored(id), "")))).toList());
     }
 
     private Object[] row(PendingEntry entry, MessageKey message) {
@@ -71,6 +72,11 @@ final class EntryInserts {
             text(entry, "text"), key(entry, "operator"), key(entry, "job"), message.messageId(), message.fingerprint(),
             message.putTimeHash(), text(entry, "queue"), text(entry, "bean"), entry.deliveryCount(),
             text(entry, "exceptionClass"), text(entry, "frame"), text(entry, "trace"), key(entry, "subscriptionQueue")};
+    }
+
+    /** An action is recorded with the id as its operator wrote it. */
+    static String stored(String messageId) {
+        return TextCut.within(IdSearch.whole(messageId), MAX_KEY_LENGTH);
     }
 
     private static String key(PendingEntry entry, String name) {

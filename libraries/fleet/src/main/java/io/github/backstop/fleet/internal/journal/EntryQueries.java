@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Reads entries. */
@@ -26,8 +27,18 @@ final class EntryQueries {
 
     private EntryQueries() { }
 
-    /** One query for each kind, so that each is a short range of an index however long the history is. */
     static List<JournalEntry> history(Connection connection, HistoryQuery query) throws SQLException {
+        List<JournalEntry> entries = new ArrayList<>();
+        Set<String> ids = query.messageId().isEmpty() ? Set.of("") : IdLookup.forFinding(connection, query.messageId());
+        for (String id : ids) {
+            entries.addAll(newestOfEachKind(connection, query.messageId(id)));
+        }
+        return entries.stream().sorted(Comparator.comparingLong(JournalEntry::id).reversed()).limit(query.limit())
+                .toList();
+    }
+
+    /** One query for each kind, so that each is a short range of an index however long the history is. */
+    private static List<JournalEntry> newestOfEachKind(Connection connection, HistoryQuery query) throws SQLException {
         Map<String, String> filters = new LinkedHashMap<>();
         filters.put("message_id", query.messageId());
         filters.put("job", query.job());
@@ -59,8 +70,7 @@ final class EntryQueries {
             Collections.addAll(parameters, kind.name(), query.before());
             entries.addAll(Sql.query(connection, sql, EntryQueries::entry, parameters.toArray()));
         }
-        return entries.stream().sorted(Comparator.comparingLong(JournalEntry::id).reversed()).limit(query.limit())
-                .toList();
+        return entries;
     }
 
     static Map<MessageKey, List<FailureSpan>> spans(Connection connection, Collection<MessageKey> messages)

@@ -10,6 +10,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
+import java.util.Set;
 import java.util.stream.Collectors;
 import javax.management.MBeanServer;
 import javax.naming.InitialContext;
@@ -100,6 +101,30 @@ public final class Journal implements AutoCloseable {
         return read(connection -> EntryQueries.history(connection, query));
     }
 
+    /** Joins the histories of messages that have got a new id. */
+    public void idsChanged(Map<String, String> oldByNewId) {
+        if (settings.enabled() && !oldByNewId.isEmpty()) {
+            database.transaction(connection -> {
+                IdChanges.add(connection, oldByNewId);
+                return null;
+            });
+        }
+    }
+
+    /** Returns the ids that a message got after this one, which may be spelled in any way, or be only its end. */
+    public Set<String> laterIds(String messageId) {
+        return database.transaction(connection -> IdChanges.after(connection, messageId));
+    }
+
+    /**
+     * Returns all ids that the message has had.
+     *
+     * @throws IllegalArgumentException for only the end of an id
+     */
+    public Set<String> allIds(String messageId) {
+        return read(connection -> IdLookup.forActing(connection, messageId));
+    }
+
     /** Returns the latest failure of each message. Messages without a known cause are absent. */
     public Map<MessageKey, JournalEntry> causes(Collection<MessageKey> messages) {
         return spans(messages).entrySet().stream()
@@ -128,8 +153,8 @@ public final class Journal implements AutoCloseable {
     }
 
     /**
-     * Deletes a message's failures, moves and events, on all servers that share the database, and audits that. The
-     * audit of what operators did with the message stays: it holds none of its content.
+     * Deletes a message's failures, moves and events under {@link #allIds}, on all servers that share the database,
+     * and audits that. The audit of what operators did with the message stays: it holds none of its content.
      *
      * @return the number of entries deleted
      */
@@ -140,7 +165,14 @@ public final class Journal implements AutoCloseable {
         if (!flush()) {
             throw new JournalUnavailableException("entries are waiting to be written, so nothing was erased");
         }
-        int erased = database.transaction(connection -> EntryQueries.erase(connection, messageId));
+        Set<String> ids = allIds(messageId);
+        int erased = database.transaction(connection -> {
+            int entries = 0;
+            for (String id : ids) {
+                entries += EntryQueries.erase(connection, id);
+            }
+            return entries;
+        });
         String text = "erased the history (" + erased + (erased == 1 ? " entry)" : " entries)");
         audit(new OperatorAction(operator, "", "", text, List.of(messageId)));
         flush();

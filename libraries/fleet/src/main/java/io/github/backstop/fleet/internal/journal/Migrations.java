@@ -23,7 +23,8 @@ record Migrations(List<String> versions) {
      * Tables that an earlier release can ignore. They leave the version alone, because that release would refuse a
      * higher one, and servers that share a database are upgraded one at a time. They run at every start.
      */
-    private static final List<String> ADDITIONS = List.of("jobs.sql", "fleet.sql", "logins.sql", "watch.sql");
+    private static final List<String> ADDITIONS = List.of("jobs.sql", "fleet.sql", "logins.sql", "watch.sql",
+            "id-changes.sql");
     /** Columns that tables gained later. An earlier console leaves each at its default, or null. */
     private static final List<Column> LATER_COLUMNS = List.of(
             new Column("backstop_entry", "subscription_queue", "varchar"),

@@ -83,6 +83,7 @@ final class Retention {
         Instant now = clock.instant();
         Instant oldest = now.isBefore(started.plus(GRACE)) ? Instant.EPOCH : now.minus(settings.retention());
         Sql.update(connection, "delete from backstop_writer where written_at < ?", now.minus(settings.retention()));
+        IdChanges.prune(connection);
         Set<Long> spared = ofStoppedPorts(connection);
         List<Sweep> planned = new ArrayList<>();
         for (JournalEntry.Kind kind : JournalEntry.Kind.values()) {

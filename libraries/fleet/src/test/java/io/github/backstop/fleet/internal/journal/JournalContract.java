@@ -8,12 +8,15 @@ import static org.awaitility.Awaitility.await;
 
 import io.github.backstop.fleet.internal.journal.JournalEntry.Kind;
 import io.github.backstop.port.event.JournalQueue;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -115,6 +118,101 @@ abstract class JournalContract {
         assertThat(console.deploy().written().causes(List.of(letter, key("ID:new", "10", "twin"),
                 key("ID:new", "10", "b"), key("ID:new", "20", "a")))).containsOnlyKeys(letter)
                 .extractingByKey(letter).extracting(JournalEntry::messageId).isEqualTo("ID:1");
+    }
+
+    @Test
+    void aHistoryIsFoundUnderEverySpellingOfItsId() {
+        String other = "ID:Shop-40417-1767225600123-1:1:1:1:7";
+        console.ports.failed(new MessageKey(mqId(1), ""), 1, "mq");
+        console.ports.failed(new MessageKey(mqId(2), ""), 1, "another message");
+        console.ports.failed(new MessageKey(other, ""), 1, "other provider");
+        console.deploy().journal.audit(new OperatorAction("olga", "LP", "", "moved",
+                List.of(mqId(1).toUpperCase(Locale.ROOT) + "-0123456789AB")));
+
+        assertThat(spellings(mqId(1))).allSatisfy(id -> assertThat(historyOf(id)).containsExactly("moved", "mq"));
+        assertThat(historyOf(mqId(1) + "-0123456789ab")).containsExactly("moved", "mq");
+        assertThat(spellings(other)).allSatisfy(id -> assertThat(historyOf(id)).containsExactly("other provider"));
+        assertThat(List.of(" ", "%", "_".repeat(16), "414d5120514d3120"))
+                .allSatisfy(id -> assertThat(historyOf(id)).isEmpty());
+    }
+
+    @Test
+    void theEndOfAnIdFindsAllThatEndSoAndErasesNone() {
+        String twin = mqId(1).replace("514d31", "514d32");
+        console.ports.failed(new MessageKey(mqId(1), ""), 1, "on QM1");
+        console.ports.failed(new MessageKey(twin, ""), 1, "on QM2");
+        Journal journal = console.deploy().written();
+
+        assertThatThrownBy(() -> journal.erase(end(twin), "petra")).hasMessageContaining("Give the whole id");
+        assertThat(historyOf(end(twin))).containsExactly("on QM2", "on QM1");
+
+        journal.audit(new OperatorAction("olga", "LP", "", "moved",
+                IntStream.range(0, 101).mapToObj(i -> "ID:%032x%s".formatted(i, "0".repeat(16))).toList()));
+        assertThatThrownBy(() -> historyOf("0".repeat(16))).hasMessageContaining("More than 100 message ids");
+    }
+
+    @Test
+    void aHistoryGoesOnUnderEachNewIdAndIsErasedWhole() {
+        console.ports.failed(key(mqId(1), "10", "a"), 1, "first");
+        console.ports.failed(key(mqId(2), "10", "a"), 1, "after the resend");
+        console.ports.failed(key(mqId(9), "20", "b"), 1, "another message");
+        Journal journal = console.deploy().written();
+        journal.idsChanged(Map.of(mqId(2), mqId(1)));
+        MessageKey letter = key(mqId(3), "10", "a");
+        assertThat(journal.causes(List.of(letter)).get(letter).messageId()).isEqualTo(mqId(2));
+        journal.idsChanged(Map.of(mqId(2), mqId(1), mqId(3), mqId(2)));
+
+        assertThat(IntStream.rangeClosed(1, 3).boxed().flatMap(i -> spellings(mqId(i)).stream()))
+                .allSatisfy(id -> assertThat(historyOf(id)).containsExactly("after the resend", "first"));
+        assertThat(spellings(mqId(1)))
+                .allSatisfy(id -> assertThat(journal.laterIds(id)).containsExactly(mqId(2), mqId(3)));
+
+        assertThat(journal.erase(mqId(3).substring(3), "petra")).isEqualTo(2);
+        console.prune();
+        assertThat(console.texts(Kind.FAILURE)).containsExactly("another message");
+        assertThat(historyOf(mqId(3))).containsExactly("erased the history (2 entries)");
+    }
+
+    @Test
+    void aChangeOfIdIsKeptAsLongAsItLeadsToAnEntry() {
+        console.ports.failed(key(mqId(1), "10", "a"), 1, "pushed out");
+        console.ports.failed(key(mqId(3), "20", "b"), 1, "kept");
+        console.set("maxEntries", "1").deploy().journal.idsChanged(Map.of(mqId(2), mqId(1), mqId(4), mqId(3)));
+        for (int sweep = 0; sweep < 2; sweep++) {
+            console.advance(Duration.ofHours(1));
+            console.prune();
+        }
+
+        assertThat(console.journal.laterIds(mqId(1))).isEmpty();
+        assertThat(historyOf(mqId(4))).containsExactly("kept");
+    }
+
+    @Test
+    void opensTheFirstFormatOfChangedIds() throws Exception {
+        restoreVersion1();
+        try (InputStream script = JournalContract.class.getResourceAsStream("id-changes-1.sql")) {
+            console.sql(new String(script.readAllBytes(), StandardCharsets.UTF_8));
+        }
+        console.deploy();
+
+        assertThat(historyOf(mqId(2))).contains("no stock");
+    }
+
+    private static String mqId(int number) {
+        return "ID:414d5120514d312020202020202020205f3a9c6701d2e4b" + number;
+    }
+
+    private static String end(String id) {
+        return id.substring(id.length() - 16);
+    }
+
+    private static List<String> spellings(String id) {
+        return List.of(id, id.substring(3), id.toUpperCase(Locale.ROOT), " " + id + " ", end(id), "…" + end(id));
+    }
+
+    private List<String> historyOf(String id) {
+        return console.written().history(HistoryQuery.latest(10).messageId(id)).stream()
+                .map(entry -> entry.text().replace("java.lang.IllegalStateException: ", "")).toList();
     }
 
     @Test

@@ -18,7 +18,7 @@ public final class IdSearch {
     private static final int SHORTEST_OWN = 16;
     private static final Pattern MQ_ID = Pattern.compile("(?i)ID:[0-9a-f]{48}");
     /** With or without its prefix, and the qualifier that tells apart messages with one MsgId. */
-    private static final Pattern MQ_SPELLING = Pattern.compile("(?i)(?:ID:)?([0-9a-f]{48})(?:-[0-9a-f]{12})?");
+    private static final Pattern MQ_SPELLING = Pattern.compile("(?i)(?:ID:)?([0-9a-f]{48})(-[0-9a-f]{12})?");
     private static final Pattern ENDING = Pattern.compile("(?:…|\\.{3})?(\\S{" + ENDING_LENGTH + "})");
     /** "AMQ ", and on z/OS "CSQ ". */
     private static final Pattern GENERATED = Pattern.compile("414d5120|c3e2d840");
@@ -36,6 +36,12 @@ public final class IdSearch {
     public static String whole(String text) {
         Matcher spelling = MQ_SPELLING.matcher(text.strip());
         return spelling.matches() ? "ID:" + spelling.group(1).toLowerCase(Locale.ROOT) : text.strip();
+    }
+
+    /** Returns whether it is the longer id that names one of the messages with a MsgId, until that is moved. */
+    public static boolean hasQualifier(String text) {
+        Matcher spelling = MQ_SPELLING.matcher(text.strip());
+        return spelling.matches() && spelling.group(2) != null;
     }
 
     /** Returns the text in lower case and without its ellipsis, if it could be an id's end as the lists show it. */
