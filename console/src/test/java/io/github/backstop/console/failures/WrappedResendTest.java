@@ -7,13 +7,19 @@ import static org.awaitility.Awaitility.await;
 
 import io.github.backstop.console.api.model.Setting;
 import io.github.backstop.console.failures.service.FailureServices;
+import io.github.backstop.fleet.internal.journal.HistoryQuery;
 import io.github.backstop.fleet.internal.journal.Journal;
+import io.github.backstop.fleet.internal.journal.JournalEntry;
 import io.github.backstop.fleet.internal.queues.Action;
 import io.github.backstop.fleet.internal.queues.ListenerPortMXBean;
+import io.github.backstop.port.event.JournalRecorder;
 import io.github.backstop.port.internal.scan.ScannedRow;
+import io.github.backstop.port.policy.FailedDelivery;
+import io.github.backstop.port.policy.FailureCause;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -99,10 +105,32 @@ class WrappedResendTest {
         }
     }
 
+    @Test
+    void aCopyHasTheHistoryOfTheMessageThatFailed(@TempDir Path directory) throws Exception {
+        MBeanServer jmx = MBeanServerFactory.newMBeanServer();
+        WrappedPort port = new WrappedPort(0, "");
+        port.firstIds.put("ID:100", "ID:7");
+        jmx.registerMBean(new StandardMBean(port, ListenerPortMXBean.class, true),
+                new ObjectName("io.github.backstop:type=ListenerPort,name=\"LP\""));
+        new JournalRecorder(() -> jmx).failed("LP", "ORDERS", "shop.OrderBean",
+                new FailedDelivery("ID:7", 1, FailureCause.of(new IllegalStateException("sold out")), Instant.now()));
+        try (Journal journal = Journal.inDirectory(directory, jmx);
+                FailureServices services = new FailureServices(jmx, journal, directory, Instant::now)) {
+            await().until(journal::flush);
+            services.messages().refresh();
+            services.jobs().deleteOfPort("LP", "BACKOUT", "ID:100", true, Incident.OPERATOR);
+
+            assertThat(List.of("ID:7", "ID:100")).allSatisfy(id ->
+                    assertThat(journal.history(HistoryQuery.latest(10).messageId(id))).extracting(JournalEntry::kind)
+                            .containsExactly(JournalEntry.Kind.ACTION, JournalEntry.Kind.FAILURE));
+        }
+    }
+
     /** Has 30 backed-out messages, and processes each resent one at once. */
     private static final class WrappedPort implements ListenerPortMXBean {
         private final List<String> backedOut =
                 new CopyOnWriteArrayList<>(IntStream.range(0, 30).mapToObj(i -> "ID:" + (100 + i)).toList());
+        private final Map<String, String> firstIds = new HashMap<>();
         private final int failing;
         private final String restart;
 
@@ -164,7 +192,8 @@ class WrappedResendTest {
         @Override
         public List<ScannedRow> scanMessages(String place, List<String> texts) {
             return backedOut.stream().map(id -> new ScannedRow(id, "", "text", "ORDERS",
-                    Map.of("JMSPriority", priority(id)), true, List.of())).toList();
+                    Map.of("JMSPriority", priority(id), "backstop_messageId", firstIds.getOrDefault(id, id)), true,
+                    List.of())).toList();
         }
 
         static String priority(String id) {
