@@ -222,12 +222,12 @@ public final class PortOutages {
                     .between("checking with other messages whether this is an outage, after the failure ", "");
             consumer.await(reason, PortMessage.OUTAGE_SUSPECTED, Duration.ZERO, Optional.of(failure));
         } else {
-            awaitAttempt("");
+            awaitAttempt(Sentence.of(""));
         }
     }
 
     /** The attempt could not connect. That uses up no recoveryRetries, as an outage may last any time. */
-    void notConnected(String reason) {
+    void notConnected(Sentence reason) {
         if (guarded.foundSubscriptionInUse()) {
             resume(); // its messages are now the other consumer's to retry
         } else {
@@ -235,15 +235,16 @@ public final class PortOutages {
         }
     }
 
-    private void awaitAttempt(String problem) {
+    private void awaitAttempt(Sentence failure) {
+        String problem = failure.whole();
         pause.problem = problem;
-        String trouble = problem.isEmpty() ? "" : "; the last attempt failed: " + problem;
+        Sentence trouble = problem.isEmpty() ? failure : failure.between("; the last attempt failed: ", "");
         PortSettings settings = guarded.settings();
         // Without a connection the mode is not final.
         boolean atMessage = problem.isEmpty() ? record.mode().isOrdered() : pause.atMessage;
         pause.atMessage = atMessage;
         Duration wait;
-        if (atMessage && trouble.isEmpty()) {
+        if (atMessage && problem.isEmpty()) {
             int tries = record.states().of(pause.suspect.message()).retry().map(Retry::tries).orElse(0);
             wait = RedeliveryDelay.of(settings).after(Math.max(tries, pause.attempt + 1),
                     ThreadLocalRandom.current()::nextDouble);
@@ -256,8 +257,8 @@ public final class PortOutages {
         pause.attempt++;
         pause.nextAttempt = guarded.now().plus(wait);
         String what = atMessage ? pause.describeWait() : "paused by an outage";
-        Sentence reason = EventText.cause(pause.last.cause()).between(what + "; cause: ",
-                trouble + "; attempt " + pause.attempt + " follows after " + wait.toSeconds() + " s");
+        Sentence reason = EventText.cause(pause.last.cause()).between(what + "; cause: ", "").followedBy(trouble)
+                .between("", "; attempt " + pause.attempt + " follows after " + wait.toSeconds() + " s");
         consumer.await(reason, atMessage ? PortMessage.WAITS_AT_MESSAGE : PortMessage.OUTAGE_PAUSED, wait,
                 Optional.of(pause.last));
     }
@@ -366,7 +367,7 @@ public final class PortOutages {
                 && !before.equals(pause.suspect.message())) {
             record.states().missed(before.id()); // such a port cannot browse for it
         }
-        awaitAttempt("");
+        awaitAttempt(Sentence.of(""));
     }
 
     private void blame(Trial trial) {

@@ -187,6 +187,18 @@ class RecoveryTest {
     }
 
     @Test
+    void theTextOfAConnectionsFailureHasAFieldOfItsOwn() {
+        PortFixture fixture = new PortFixture("recoveryRetries", "0").open();
+
+        fixture.delegate.lastLife().connectionLost(new IllegalStateException("of Ms Adams"));
+        fixture.work.runAll();
+
+        assertThat(fixture.port.state().sentence().plain())
+                .startsWith("connection lost: java.lang.IllegalStateException at ").doesNotContain("Adams");
+        assertThat(fixture.port.state().sentence().quote()).isEqualTo("java.lang.IllegalStateException: of Ms Adams");
+    }
+
+    @Test
     void namesTheRootCauseWhereTheReasonCodeIs() {
         PortFixture fixture = new PortFixture().open();
 

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.github.backstop.port.Activation;
 import io.github.backstop.port.Delegate;
 import io.github.backstop.port.ListenerPort;
+import io.github.backstop.port.internal.privacy.ViewerLimit;
 import io.github.backstop.port.policy.DeliveryOutcome;
 import io.github.backstop.port.policy.FailedDelivery;
 import io.github.backstop.port.policy.Rejection;
@@ -131,7 +132,9 @@ class JmsRequeueTest {
 
         assertThat(move(requeue, message(DeliveryMode.PERSISTENT, Map.of())).isDone()).isFalse();
         assertThat(stoppedBy()).as("B18").isEqualTo(StoppedBy.NO_PLACE_FOR_MESSAGE);
-        assertThat(port.state().reason()).contains("queue BOQ did not take it: BOQ is full");
+        assertThat(port.state().reason()).contains("queue BOQ did not take it: ", "BOQ is full");
+        assertThat(ViewerLimit.sentence(port.state().sentence().plain())).contains("queue BOQ did not take it")
+                .doesNotContain("is full");
     }
 
     @Test

@@ -292,6 +292,10 @@ public final class Diagnoses {
     }
 
     private String ownReason() {
+        if (!hasException() && !status.cause().isEmpty() && !details.outline().isEmpty()) {
+            // The reason has only the outline of a connection's failure.
+            return Reason.parse(reason.replace(details.outline(), status.cause())).line();
+        }
         return Reason.parse(hasException() ? reason.replace(status.cause(), CauseLine.of(status.cause())) : reason)
                 .line();
     }

@@ -54,6 +54,11 @@ public final class Sentence {
         return new Sentence(before + plain + after, before + whole + after, quote);
     }
 
+    /** The result has only this one's quote in its field. */
+    public Sentence followedBy(Sentence other) {
+        return new Sentence(plain + other.plain, whole + other.whole, quote);
+    }
+
     /** Returns the form for consoles, health checks and the journal. */
     public String plain() {
         return plain;
