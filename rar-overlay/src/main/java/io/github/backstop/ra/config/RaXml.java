@@ -23,19 +23,19 @@ public final class RaXml {
 
     private RaXml() { }
 
-    /** @param args the file to write */
+    /** @param args the file to write, and the project's version */
     public static void main(String[] args) throws IOException {
         Path file = Path.of(args[0]);
         Files.createDirectories(file.toAbsolutePath().getParent());
-        Files.writeString(file, text());
+        Files.writeString(file, text(args[1]));
     }
 
     /** The whole descriptor. */
-    public static String text() {
-        return new RaXml().build();
+    public static String text(String version) {
+        return new RaXml().build(version);
     }
 
-    private String build() {
+    private String build(String version) {
         xml.append("""
                 <?xml version="1.0" encoding="UTF-8"?>
                 <!-- SPDX-License-Identifier: Apache-2.0 -->
@@ -48,10 +48,10 @@ public final class RaXml {
                   <display-name>Backstop</display-name>
                   <vendor-name>Backstop</vendor-name>
                   <eis-type>IBM MQ</eis-type>
-                  <resourceadapter-version>0.1</resourceadapter-version>
+                  <resourceadapter-version>%s</resourceadapter-version>
                   <resourceadapter>
                     <resourceadapter-class>%sBackstopResourceAdapter</resourceadapter-class>
-                """.formatted(RA));
+                """.formatted(version, RA));
         properties("    ", AdapterProperties.RESOURCE_ADAPTER);
         line("    ", "<outbound-resourceadapter>");
         connectionDefinition("");

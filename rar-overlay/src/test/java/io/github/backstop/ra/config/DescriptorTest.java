@@ -4,6 +4,7 @@ package io.github.backstop.ra.config;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.backstop.connector.DestinationProperties;
+import io.github.backstop.formats.internal.BuildVersion;
 import io.github.backstop.port.settings.PropertyDefinition;
 import io.github.backstop.port.settings.PropertyTable;
 import io.github.backstop.ra.BackstopActivationSpec;
@@ -35,6 +36,7 @@ import org.xml.sax.InputSource;
 
 /** Table, beans and ra.xml say the same. */
 class DescriptorTest {
+    private static final String VERSION = BuildVersion.text().replaceFirst(" .*", "");
 
     static List<Arguments> components() {
         return List.of(
@@ -83,7 +85,7 @@ class DescriptorTest {
 
     @Test
     void theDescriptorGivesNoValuesSoThatGivenAndDefaultStayApart() {
-        assertThat(RaXml.text()).doesNotContain("config-property-value");
+        assertThat(RaXml.text(VERSION)).doesNotContain("config-property-value");
     }
 
     @Test
@@ -99,7 +101,8 @@ class DescriptorTest {
 
     @Test
     void theBuildHasWrittenTheDescriptorFromThisTable() throws Exception {
-        assertThat(Files.readString(Path.of("target/descriptor/ra.xml"))).isEqualTo(RaXml.text());
+        assertThat(Files.readString(Path.of("target/descriptor/ra.xml"))).isEqualTo(RaXml.text(VERSION))
+                .contains("<resourceadapter-version>" + VERSION + "</resourceadapter-version>");
     }
 
     @Test
@@ -163,6 +166,6 @@ class DescriptorTest {
 
     private static Document document() throws Exception {
         return DocumentBuilderFactory.newInstance().newDocumentBuilder()
-                .parse(new InputSource(new StringReader(RaXml.text())));
+                .parse(new InputSource(new StringReader(RaXml.text(VERSION))));
     }
 }

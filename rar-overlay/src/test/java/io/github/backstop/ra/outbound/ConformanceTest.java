@@ -72,7 +72,7 @@ class ConformanceTest extends OutboundFixture {
     }
 
     private static Class<?> declared(String element, int index) throws ClassNotFoundException {
-        return Class.forName(Pattern.compile("<" + element + ">([^<]+)").matcher(RaXml.text()).results().toList()
+        return Class.forName(Pattern.compile("<" + element + ">([^<]+)").matcher(RaXml.text("1")).results().toList()
                 .get(index).group(1));
     }
 
