@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.fleet.internal.member;
 
+import io.github.backstop.port.internal.status.PortStatus;
+import io.github.backstop.port.internal.status.StopWording;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -58,6 +60,8 @@ public final class SimulatedPort implements SimulatedPortMXBean {
     public String exception = "java.sql.SQLException";
     /** Whether a short wait ends with the move of its message. */
     public boolean poison;
+    /** Whether its stops are those of a server that cannot recover. */
+    public boolean cannotRecover;
     private final Map<String, String> status = new HashMap<>();
     private Fault fault = Fault.NONE;
     private long faultSince;
@@ -161,6 +165,9 @@ public final class SimulatedPort implements SimulatedPortMXBean {
     private void stop(String by) {
         show("STOPPED", "STOPPED", "START");
         status.put("stoppedBy", by);
+        if (cannotRecover) {
+            status.putAll(Map.of("stoppedBy", "CONFIGURATION", PortStatus.PLAIN_REASON, StopWording.CANNOT_RECOVER));
+        }
     }
 
     private void show(String condition, String state, String waitsFor) {

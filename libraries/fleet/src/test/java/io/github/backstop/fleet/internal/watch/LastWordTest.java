@@ -67,6 +67,18 @@ class LastWordTest extends SimulatedAlerts {
         assertThat(during(Fault.NONE, 60)).hasSize(2).allMatch(end -> end.contains("messages may have expired"));
     }
 
+    /** The port's server could not recover after a crash. Never change the file. */
+    @Test
+    void aStoredAlertOfAServerThatCannotRecoverIsSentAgainOnlyForAnotherAction() throws Exception {
+        fleet.sql(Files.readString(Path.of("src/test/resources/released/0.14.0/alerts.sql")));
+        port.cannotRecover = true;
+        assertThat(during(Fault.STOP_AND_IDLE, 120)).isEmpty();
+
+        port.cannotRecover = false;
+
+        assertThat(texts(120)).singleElement().asString().contains("operator");
+    }
+
     @Test
     void aServerWithoutItsDatabaseCorrectsItToo() throws Exception {
         during(Fault.POISON_IN_ORDER, 60);

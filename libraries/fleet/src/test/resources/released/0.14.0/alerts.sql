@@ -1,0 +1,1 @@
+INSERT INTO "public"."backstop_alert"("kind", "subject", "messages", "raised_at", "actions", "witnesses", "servers") VALUES('STOPPED', 'orders', 0, TIMESTAMP WITH TIME ZONE '2027-01-05 06:23:39.258125+00', 'fix-recovery+start', 'NO_EXPIRY', 1);
