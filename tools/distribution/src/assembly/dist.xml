@@ -78,6 +78,15 @@
       <outputDirectory>lib/javax</outputDirectory>
     </fileSet>
     <fileSet>
+      <directory>${assembled}/repository</directory>
+      <outputDirectory>maven</outputDirectory>
+      <!-- Maven's own notes hold the time of the build. -->
+      <excludes>
+        <exclude>**/maven-metadata*</exclude>
+        <exclude>**/_remote.repositories</exclude>
+      </excludes>
+    </fileSet>
+    <fileSet>
       <directory>src/dist/setup</directory>
       <outputDirectory>setup</outputDirectory>
     </fileSet>

@@ -29,6 +29,16 @@ class ReadmeExampleTest {
         assertThat(runs.lines()).hasSizeLessThanOrEqualTo(25);
     }
 
+    /** The gate's step "billing" runs that test. */
+    @Test
+    void theReadmePrintsTheExamplesTestOfABean() throws Exception {
+        String source = Files.readString(root().resolve(
+                "examples/billing/ejb/src/test/java/com/example/billing/BillingBeanTest.java"));
+
+        assertThat(root().resolve("docs/reference/testing.md")).content()
+                .contains("```java\n" + source.substring(source.indexOf("\n@QueueManagerTest") + 1) + "```");
+    }
+
     /** Of the sources; the classes are in libraries/queue-manager-junit5/target/test-classes. */
     private static Path root() throws Exception {
         return Path.of(ReadmeExampleTest.class.getProtectionDomain().getCodeSource().getLocation().toURI())

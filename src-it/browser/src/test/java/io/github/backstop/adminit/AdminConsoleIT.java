@@ -76,7 +76,8 @@ class AdminConsoleIT {
         Path log = directory.resolve("build.log");
         new Program(log, Map.of(), "cp", "-r", Path.of("../../examples/billing").toAbsolutePath(), ".").awaitSuccess();
         new Program(log, Map.of("MAVEN_OPTS", JvmOptions.QUICK_START), "mvn", "-B", "-f", "billing", "package",
-                "-pl", "ear", "-am", "-Dmaven.repo.local=" + System.getProperty("localRepository")).awaitSuccess();
+                "-DskipTests", "-pl", "ear", "-am", "-Dmaven.repo.local=" + System.getProperty("localRepository"))
+                .awaitSuccess();
         return directory.resolve("billing/ear/target/billing.ear");
     }
 

@@ -33,6 +33,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ContentsIT {
     private static final Pattern RELATIVE_LINK = Pattern.compile("]\\((?![a-z]+:)([^)#\\s]+)");
     private static final Pattern CODE = Pattern.compile("(?s:```.*?```)|`[^`\n]*`");
+    private static final Pattern JAR_IN_BOM = Pattern.compile(
+            "<artifactId>(.*)</artifactId>\\s*<version>.*</version>\\s*</dependency>");
 
     private static Unpacked full;
     private static Unpacked bare;
@@ -53,6 +55,10 @@ class ContentsIT {
                 .toList();
     }
 
+    private static String inRepository(String artifact, String type) {
+        return "maven/io/github/backstop/%1$s/%2$s/%1$s-%2$s.%3$s".formatted(artifact, Unpacked.VERSION, type);
+    }
+
     @Test
     void bothSbomsAreValidCycloneDx() throws IOException {
         assertThat(new JsonParser().validate(sbom(full), Version.VERSION_16)).isEmpty();
@@ -64,13 +70,14 @@ class ContentsIT {
         Bom bom = new JsonParser().parse(sbom(full));
 
         for (String shaded : List.of("netty-handler", "artemis-journal", "johnzon-core")) {
-            assertThat(places(bom, shaded)).containsExactly("lib/backstop-queue-manager-" + Unpacked.VERSION + ".jar");
+            assertThat(places(bom, shaded)).containsExactly("lib/backstop-queue-manager-" + Unpacked.VERSION + ".jar",
+                    inRepository("backstop-queue-manager", "jar"));
         }
         assertThat(places(bom, "backstop-postgresql")).contains("deploy/backstop-postgresql.jar");
         assertThat(places(bom, "backstop-listener-port")).contains("deploy/backstop-postgresql.jar");
         assertThat(places(bom, "h2")).contains("deploy/javax/backstop-javax.ear!/backstop-console.war"
                 + "!/WEB-INF/classes/io/github/backstop/fleet/internal/journal/h2.bin");
-        assertThat(places(bom, "com.ibm.mq.jakarta.client")).hasSize(3);
+        assertThat(places(bom, "com.ibm.mq.jakarta.client")).hasSize(4);
         assertThat(places(bom, "com.ibm.mq.allclient")).hasSize(2);
         assertThat(bom.getComponents()).allMatch(component -> component.getVersion().matches("\\d[\\w.-]*"));
     }
@@ -187,6 +194,25 @@ class ContentsIT {
         assertThat(full.parts()).filteredOn(Part::isOwn).extracting(Part::artifact)
                 .filteredOn(name -> !name.matches("backstop-(sample-bean|example-.*|javax-.*)")).isNotEmpty()
                 .allMatch(name -> bom.contains("<artifactId>" + name + "</artifactId>"));
+    }
+
+    @Test
+    void bothZipsHaveTheJarsAndTheRarOfTheMavenBomWithTheirPoms() throws IOException {
+        List<String> expected = new ArrayList<>(List.of(inRepository("backstop", "pom"),
+                inRepository("backstop-bom", "pom"), inRepository("backstop-rar-overlay", "rar")));
+        JAR_IN_BOM.matcher(Files.readString(Path.of("../../libraries/bom/pom.xml"))).results().forEach(jar ->
+                expected.addAll(List.of(inRepository(jar.group(1), "jar"), inRepository(jar.group(1), "pom"))));
+
+        for (Unpacked distribution : List.of(full, bare)) {
+            assertThat(Packager.files(distribution.home()).keySet()).filteredOn(name -> name.startsWith("maven/"))
+                    .containsExactlyInAnyOrderElementsOf(expected);
+        }
+    }
+
+    @Test
+    void theQueueManagersPomDoesNotAskForWhatItsJarContains() {
+        assertThat(full.home().resolve(inRepository("backstop-queue-manager", "pom"))).content()
+                .doesNotContain("<artifactId>netty-handler</artifactId>");
     }
 
     @Test

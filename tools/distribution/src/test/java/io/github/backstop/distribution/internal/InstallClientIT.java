@@ -83,11 +83,11 @@ class InstallClientIT {
 
         JSONObject result = new JSONObject(full.backstop("install-client", update(), "--json").output());
 
-        assertThat(result.getJSONArray("changed").length()).isEqualTo(3);
+        assertThat(result.getJSONArray("changed").length()).isEqualTo(4);
         assertThat(result.getJSONArray("unchanged").length()).isEqualTo(2);
         List<Part> parts = full.parts();
         assertThat(parts).filteredOn(part -> part.artifact().equals(JAKARTA)).singleElement()
-                .satisfies(part -> assertThat(part.places()).hasSize(3).allMatch(place -> place.contains("99.0.0.5")));
+                .satisfies(part -> assertThat(part.places()).hasSize(4).allMatch(place -> place.contains("99.0.0.5")));
         assertThat(parts).extracting(Part::artifact).contains(JAVAX);
         assertThat(timeOfRar(ear)).as("Liberty's cache goes by it").isNotEqualTo(built);
     }

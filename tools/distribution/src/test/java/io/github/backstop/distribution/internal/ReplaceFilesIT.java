@@ -27,7 +27,8 @@ class ReplaceFilesIT {
             + "|setup/.*(/settings\\.sh|/Containerfile|\\.(asadmin|cli|xml|args|mqsc|properties|json|ya?ml))";
     private static final List<String> OWN = List.of("deploy/postgresql.jar", "deploy/javax/shop.ear", "bin/start",
             "setup/production/mine.sh", "orders.p12");
-    private static final List<String> OBSOLETE = List.of("lib/backstop-cli-0.1.0.jar", "docs/gone.png");
+    private static final List<String> OBSOLETE = List.of("lib/backstop-cli-0.1.0.jar", "docs/gone.png",
+            "maven/io/github/backstop/backstop-bom/0.1.0/backstop-bom-0.1.0.pom");
 
     private static Unpacked release;
     private Unpacked installed;

@@ -19,7 +19,17 @@ public record Distribution(Path home) {
     /** The archives that have the adapter. */
     List<Path> adapters() throws IOException {
         List<Path> adapters = new ArrayList<>();
-        try (Stream<Path> files = Files.walk(home.resolve("deploy"))) {
+        for (Path directory : List.of(home.resolve("deploy"), home.resolve("maven"))) {
+            if (Files.isDirectory(directory)) {
+                adapters.addAll(adaptersIn(directory));
+            }
+        }
+        return adapters;
+    }
+
+    private static List<Path> adaptersIn(Path directory) throws IOException {
+        List<Path> adapters = new ArrayList<>();
+        try (Stream<Path> files = Files.walk(directory)) {
             for (Path file : files.filter(path -> path.toString().matches(".*\\.[re]ar")).sorted().toList()) {
                 if (Files.isRegularFile(file) && AdapterArchive.needs(file).isPresent()) {
                     adapters.add(file);

@@ -37,7 +37,7 @@ public final class InstallClientCommand implements Callable<Integer> {
     private List<Path> files;
 
     @Option(names = "--into", paramLabel = "ARCHIVE", description = "Change only this RAR, or this EAR that contains "
-            + "it. May be repeated. Default: this distribution's archives in deploy, and its lib.")
+            + "it. May be repeated. Default: this distribution's archives in deploy and maven, and its lib.")
     private List<Path> archives = new ArrayList<>();
 
     @Option(names = "--json", description = "Print the result as JSON.")

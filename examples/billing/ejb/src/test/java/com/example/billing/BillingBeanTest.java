@@ -1,0 +1,42 @@
+// SPDX-License-Identifier: Apache-2.0
+package com.example.billing;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.ibm.mq.jakarta.jms.MQConnectionFactory;
+import com.ibm.msg.client.jakarta.wmq.WMQConstants;
+import io.github.backstop.junit5.QueueManagerAddress;
+import io.github.backstop.junit5.QueueManagerTest;
+import io.github.backstop.ra.HostedPort;
+import io.github.backstop.ra.PortHost;
+import jakarta.jms.JMSContext;
+import jakarta.jms.JMSException;
+import jakarta.jms.Message;
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+@QueueManagerTest(mqsc = {"DEFINE QLOCAL(ORDERS) BOQNAME(BACKOUT)", "DEFINE QLOCAL(BACKOUT)"})
+class BillingBeanTest {
+    @Test
+    void anEmptyOrderIsRejected(QueueManagerAddress mq, @TempDir Path state) throws JMSException {
+        MQConnectionFactory factory = new MQConnectionFactory();
+        factory.setTransportType(WMQConstants.WMQ_CM_CLIENT);
+        factory.setConnectionNameList(mq.host() + '(' + mq.port() + ')');
+        BillingBean bean = new BillingBean();
+
+        try (PortHost host = new PortHost(task -> new Thread(task).start(), Map.of("stateDirectory", state.toString()));
+                JMSContext context = factory.createContext()) {
+            HostedPort port = host.create(factory, Map.of("listenerPort", "LP.ORDERS", "destination", "ORDERS"),
+                    (message, session) -> bean.onMessage(message));
+            port.start();
+            context.createProducer().send(context.createQueue("ORDERS"), " ");
+
+            Message rejected = context.createConsumer(context.createQueue("BACKOUT")).receive(60_000);
+            assertEquals(" ", rejected.getBody(String.class));
+            assertTrue(port.management().getLastFailure().contains("the order is empty"));
+        }
+    }
+}
