@@ -3,6 +3,9 @@ package io.github.backstop.servers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.backstop.jdbc.CompletingXADataSource;
+import io.github.backstop.testing.database.DatabaseServer;
+import java.nio.file.Files;
 import org.junit.jupiter.api.Test;
 
 class PayaraMigrationIT extends MigrationContract {
@@ -11,6 +14,9 @@ class PayaraMigrationIT extends MigrationContract {
 
     @Override
     void install(Site site) throws Exception {
+        // migrate copies it only from a distribution
+        Files.copy(DatabaseServer.jarOf(CompletingXADataSource.class.getName()),
+                site.directory().resolve("drivers/backstop-jdbc.jar"));
         server = payara.launch(site);
         payara.configure(site, site.write("""
                 set configs.config.server-config.transaction-service.automatic-recovery=true

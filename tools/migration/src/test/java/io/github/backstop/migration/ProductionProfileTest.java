@@ -20,7 +20,7 @@ class ProductionProfileTest {
     void portsGetTheProfileInPlaceOfTheLimitsThatWouldOverrideIt() throws Exception {
         TestCell cell = new TestCell(directory).specification("was_failureDeliveryCount=3", "maxPoolDepth=4");
 
-        assertThat(cell.migrate("--profile", "production"))
+        assertThat(cell.run(cell.profile, "--profile", "production").out())
                 .containsPattern("BSTP2416W .*instead of .*maxSequentialDeliveryFailures=3")
                 .doesNotContain("BSTP2412W", "BSTP2405I");
         for (String file : List.of("payara.sh", "wildfly.cli", "liberty-server.xml")) {

@@ -83,6 +83,25 @@ class ReportTest {
     }
 
     @Test
+    void whatNeedsNoDecisionIsLeftOut(@TempDir Path directory) throws Exception {
+        TestCell cell = new TestCell(directory).factory("authDataAlias='mq' description='my label'", "")
+                .queue("category='my label' queueManagerHost='for the console'");
+
+        assertThat(cell.migrate("--profile=production")).contains("2 findings\n")
+                .doesNotContain("label", "for the console", "BSTP0510W", "instead of");
+        assertThat(cell.run(cell.profile, "--profile=production").out()).contains("BSTP0510W", "instead of");
+    }
+
+    @Test
+    void anApplicationThatCannotStartGivesExitCodeOneAndAllItsFiles(@TempDir Path directory) throws Exception {
+        TestCell cell = new TestCell(directory).replace(TestCell.BINDING, "ClaimsPort", "NoSuchPort");
+        Path ear = input.write("claims.ear", zip("claims-ejb.jar", zip("a", "b")));
+
+        assertThat(cell.run(cell.profile, "--ear", ear.toString()).exit()).isEqualTo(1);
+        assertThat(cell.written("report.txt")).contains("cannot start");
+    }
+
+    @Test
     void theJsonStillHasEachFinding() throws Exception {
         smallWar();
 

@@ -50,7 +50,7 @@ class SecurityTest {
     void tlsAndSignOnStayOnWithoutSecurityXml() throws Exception {
         cell.factory("sslType='CENTRAL' sslPeerName='CN=QM1' secExit='example.SignOn'", ALIAS);
 
-        assertThat(cell.migrate()).contains("BSTP0510W", "BSTP0512W");
+        assertThat(cell.run(cell.profile).out()).contains("BSTP0510W", "BSTP0512W");
         assertThat(cell.written("liberty-server.xml")).contains("sslCipherSuite=\"*TLS12ORHIGHER\"",
                 "sslPeerName=\"CN=QM1\"", "securityExit=\"example.SignOn\"", "userName=\"${env.MQ_N1_CLAIMS_USER}\"",
                 "password=\"${env.MQ_N1_CLAIMS_PASSWORD}\"");
@@ -79,7 +79,7 @@ class SecurityTest {
         cell.factory("sslCipherSuite='TLS_AES_128_GCM_SHA256'", "");
 
         assertThat(cell.plan().pools().get(0).secrets()).containsOnlyKeys("sslPeerName");
-        assertThat(cell.migrate()).contains("has no peer name");
+        assertThat(cell.run(cell.profile).out()).contains("has no peer name");
     }
 
     @Test

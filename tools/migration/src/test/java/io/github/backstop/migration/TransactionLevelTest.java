@@ -133,7 +133,7 @@ class TransactionLevelTest {
         assertThat(input.written("payara.sh")).containsPattern("--transactionsupport XATransaction .* recovery_");
         assertThat(input.written("wildfly.cli")).contains("resource-adapter=backstop/admin-objects=",
                 "resource-adapter=backstop:add(archive=backstop.rar, transaction-support=XATransaction)");
-        assertThat(report).containsPattern("BSTP2417W .*transaction-support=NoTransaction.*recover");
+        assertThat(report).containsPattern("BSTP2417W .*not recover.*NoTransaction");
     }
 
     @ParameterizedTest

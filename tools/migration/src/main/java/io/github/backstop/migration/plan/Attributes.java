@@ -108,6 +108,11 @@ final class Attributes {
         findings.add(jndiName, new Finding(kind, source, subject + " " + text));
     }
 
+    /** For a variable that secrets.env asks for by itself. */
+    void reportVariable(Kind kind, String text) {
+        findings.add(jndiName, Finding.routine(kind, source, subject + " " + text));
+    }
+
     void reportRefusals(AdapterRules rules) {
         rules.refusals().forEach(refusal -> report(Kind.VALUE_NOT_ALLOWED, "has " + refusal));
     }

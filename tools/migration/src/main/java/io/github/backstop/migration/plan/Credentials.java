@@ -100,8 +100,9 @@ final class Credentials {
             secrets.put("securityExitInit", placeholder(name + "_EXIT", "security exit data of " + from.subject()));
         }
         if (!secrets.isEmpty()) {
-            from.report(Kind.AUTHENTICATION_ALIAS, "signs on with " + (alias.isEmpty() ? "a secret" : "alias " + alias)
-                    + "; fill in " + secrets.values().stream().map(Placeholder::variable).toList() + " in secrets.env");
+            from.reportVariable(Kind.AUTHENTICATION_ALIAS, "signs on with "
+                    + (alias.isEmpty() ? "a secret" : "alias " + alias) + "; fill in "
+                    + secrets.values().stream().map(Placeholder::variable).toList() + " in secrets.env");
         }
         for (String other : List.of("mapping.authDataAlias", "authDataAlias", "xaRecoveryAuthAlias")) {
             if (!from.peek(other).isEmpty()) {
@@ -147,7 +148,7 @@ final class Credentials {
             Placeholder peer = placeholder(jndiName + "_sslPeerName",
                     "distinguished name in the queue manager's certificate, such as CN=QM1, for " + from.subject());
             secrets.put("sslPeerName", peer);
-            from.report(Kind.TLS, "has no peer name; fill in " + peer.variable() + " in secrets.env");
+            from.reportVariable(Kind.TLS, "has no peer name; fill in " + peer.variable() + " in secrets.env");
         }
     }
 

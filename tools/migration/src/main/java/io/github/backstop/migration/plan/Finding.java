@@ -7,12 +7,21 @@ import io.github.backstop.migration.cell.Source;
  * What an administrator has to know: a setting without equivalent, or one that is wrong in the cell already.
  *
  * @param text  subject first, then the remedy
- * @param brief what report.txt says, which is shorter where the finding is routine
+ * @param brief what report.txt says, which is shorter where the finding is routine, and empty if it needs no decision
  */
 public record Finding(Kind kind, Source source, String text, String brief) {
 
     public Finding(Kind kind, Source source, String text) {
         this(kind, source, text, text);
+    }
+
+    /** Returns a finding that needs no decision, which only the terminal and the JSON have. */
+    static Finding routine(Kind kind, Source source, String text) {
+        return new Finding(kind, source, text, "");
+    }
+
+    public boolean needsDecision() {
+        return !brief.isEmpty();
     }
 
     /** With the ids of the report's lines. */

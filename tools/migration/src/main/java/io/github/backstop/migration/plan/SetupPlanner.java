@@ -55,9 +55,11 @@ final class SetupPlanner {
         Map<String, String> replaced = new LinkedHashMap<>();
         port.settings().forEach((name, value) ->
                 (ProductionProfile.isOverriddenBy(name) ? replaced : settings).put(name, value));
-        findings.add(Finding.Kind.PROFILE, server.source(), "listener port " + port.name() + " gets profile=production "
-                + "instead of " + replaced + ProductionProfile.withoutRetryFor(port.activation()).map(why ->
-                        ", but runs without retryFor, so its queue must keep a BOTHRESH: " + why).orElse(""));
+        String gets = "listener port " + port.name() + " gets profile=production instead of " + replaced;
+        findings.add(ProductionProfile.withoutRetryFor(port.activation())
+                .map(why -> new Finding(Finding.Kind.PROFILE, server.source(),
+                        gets + ", but runs without retryFor, so its queue must keep a BOTHRESH: " + why))
+                .orElse(Finding.routine(Finding.Kind.PROFILE, server.source(), gets)));
         ProductionProfile.impliedOrder(settings, port.activation()).ifPresent(text ->
                 findings.add(Finding.Kind.ORDER, server.source(), "listener port " + port.name() + ": " + text));
         return new PortPlan(port.name(), settings, port.activation(), port.beans(), port.jndiName(), port.description(),

@@ -3,6 +3,7 @@ package io.github.backstop.migration.write;
 
 import io.github.backstop.migration.cell.BeanBinding;
 import io.github.backstop.migration.plan.ApplicationPlan;
+import io.github.backstop.migration.plan.Finding;
 import io.github.backstop.migration.plan.Placeholder;
 import io.github.backstop.migration.plan.ServerPlan;
 import io.github.backstop.migration.write.internal.Advice;
@@ -23,7 +24,8 @@ final class Report {
         List<String> lines = new ArrayList<>();
         lines.add("Server " + plan.server().path() + ": " + Counts.ports(plan) + ", "
                 + Counts.of(plan.pools().size(), "connection factory", "connection factories") + ", "
-                + Counts.of(plan.findings().size(), "finding", "findings"));
+                + Counts.of(plan.findings().stream().filter(Finding::needsDecision).toList().size(), "finding",
+                        "findings"));
         VerdictLines verdicts = new VerdictLines(plan);
         lines.addAll(verdicts.lines());
         lines.addAll(Advice.lines(plan));

@@ -41,11 +41,12 @@ public final class VerdictLines {
         return List.copyOf(lines);
     }
 
-    /** Returns the entries for those findings that no step repeats. */
+    /** Returns the entries for those findings that need a decision, and that no step repeats. */
     public List<String> otherFindings() {
         SimilarLines others = new SimilarLines();
-        plan.findings().stream().filter(finding -> !repeated.contains(finding)).forEach(finding ->
-                others.add(finding.kind().id() + " ", finding.source(), finding.source() + ": ", finding.brief()));
+        plan.findings().stream().filter(finding -> finding.needsDecision() && !repeated.contains(finding))
+                .forEach(finding -> others.add(finding.kind().id() + " ", finding.source(), finding.source() + ": ",
+                        finding.brief()));
         return others.entries();
     }
 
