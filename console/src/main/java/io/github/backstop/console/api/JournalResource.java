@@ -106,7 +106,7 @@ public class JournalResource {
 
     private static JournalEntry.Kind kind(String name) {
         return Stream.of(JournalEntry.Kind.values()).filter(kind -> kind.name().equalsIgnoreCase(name.strip()))
-                .findFirst().orElseThrow(() -> new IllegalArgumentException(
-                        "invalid kind '" + name + "': expected FAILURE, MOVE, EVENT or ACTION"));
+                .findFirst()
+                .orElseThrow(() -> ParameterCheck.invalid("kind", name, "FAILURE, MOVE, EVENT or ACTION"));
     }
 }

@@ -5,6 +5,8 @@ import io.github.backstop.console.pages.html.Link;
 import io.github.backstop.console.pages.html.View;
 import io.github.backstop.console.pages.html.ViewServlet;
 import io.github.backstop.console.pages.html.Visit;
+import io.github.backstop.console.text.InvalidRequestException;
+import io.github.backstop.console.text.Wording;
 import io.github.backstop.fleet.internal.journal.HistoryQuery;
 import io.github.backstop.fleet.internal.journal.Journal;
 import io.github.backstop.fleet.internal.journal.JournalEntry;
@@ -40,7 +42,7 @@ public class HistoryServlet extends ViewServlet {
         String kind = visit.choice("kind", "", "EVENT", "ACTION", "FAILURE", "MOVE");
         String before = visit.get("before");
         if (!before.matches("\\d{0,18}")) {
-            throw new IllegalArgumentException("before must be the number of an entry.");
+            throw new InvalidRequestException("%s must be the number of an entry.", Wording.parameter("before"));
         }
         List<JournalEntry> found = journal.history(new HistoryQuery(PAGE_SIZE + 1, visit.get("port"),
                 kind.isEmpty() ? Set.of() : Set.of(JournalEntry.Kind.valueOf(kind)), visit.get("messageId"),
