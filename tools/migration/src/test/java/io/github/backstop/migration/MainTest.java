@@ -35,10 +35,11 @@ class MainTest {
         Path server = target.resolve("node1.server1");
 
         assertThat(Files.readString(server.resolve("payara.sh"))).contains("asadmin create-admin-object "
-                + "--raname backstop --restype io.github.backstop.ra.ListenerPortSettings --property "
+                + "--raname backstop --restype io.github.backstop.ra.BackstopListenerPort --property "
                 + "'maximumRetries=5:maximumSessions=3:maximumMessages=1:initialState=STARTED:"
-                + "recoveryRetries=9:recoveryInterval=30:connectionFactoryLookup=jms/OrdersQCF:"
-                + "destinationLookup=jms/Orders:description=Orders\\: new\\=yes' lp/OrdersLP\n",
+                + "connectionFactoryLookup=jms/OrdersQCF:"
+                + "destinationLookup=jms/Orders:description=Orders\\: new\\=yes:"
+                + "otherProperties=recoveryRetries\\=9; recoveryInterval\\=30' lp/OrdersLP\n",
                 "asadmin create-connector-resource --poolname jms_OrdersQCF_pool jms/OrdersQCF\n");
         assertThat(Files.readString(server.resolve("wildfly.cli"))).contains(
                 "/admin-objects=\"OrdersLP\":add(class-name=io.github.backstop.ra.ListenerPortSettings, "

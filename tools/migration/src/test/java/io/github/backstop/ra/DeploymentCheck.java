@@ -5,6 +5,7 @@ import io.github.backstop.ra.config.ActivationConfig;
 import io.github.backstop.ra.config.AdapterProperties;
 import io.github.backstop.ra.config.ConnectionSettings;
 import io.github.backstop.ra.config.DestinationBean;
+import io.github.backstop.ra.config.PropertyBean;
 import io.github.backstop.ra.outbound.BackstopManagedConnectionFactory;
 import io.github.backstop.ra.server.TestNaming;
 import jakarta.jms.JMSException;
@@ -40,8 +41,8 @@ public final class DeploymentCheck implements AutoCloseable {
         DestinationBean.unwrap((jakarta.jms.Destination) destination);
     }
 
-    public void bean(String portName, Map<String, String> portProperties, Map<String, String> activation) {
-        ListenerPortSettings port = new ListenerPortSettings();
+    public void bean(String portName, PropertyBean port, Map<String, String> portProperties,
+                     Map<String, String> activation) {
         port.giveAll(portProperties);
         naming.bind(portName, port);
         BackstopActivationSpec spec = new BackstopActivationSpec();

@@ -33,7 +33,7 @@ public final class AsadminCommands {
                         + destination.type())
                 : List.of("jakarta.jms." + destination.type()), dialect.properties(destination, castable),
                 dialect.jndi(destination.jndiName()))));
-        plan.ports().forEach(port -> commands.add(adminObject(List.of("io.github.backstop.ra.ListenerPortSettings"),
+        plan.ports().forEach(port -> commands.add(adminObject(List.of("io.github.backstop.ra.BackstopListenerPort"),
                 dialect.properties(port), port.jndiName())));
         ServerDataSources.jars(plan).forEach(jar -> commands.add(List.of("add-library", jar.path())));
         ServerDataSources.of(plan, TargetServer.PAYARA).forEach(dataSource -> {

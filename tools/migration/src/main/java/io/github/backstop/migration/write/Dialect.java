@@ -16,11 +16,16 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** How each server spells literal text, environment variables and global JNDI names. */
 record Dialect(TargetServer server, Origin origin, Set<String> created, Map<String, PoolPlan> pools) {
+    private static final Set<String> ROWS_OF_THE_FORM = Set.of("listenerPort", "connectionFactoryLookup",
+            "destinationLookup", "description", "initialState", "maximumSessions", "maximumRetries", "maximumMessages",
+            "profile", "keepOrder", "retryFor", "poisonExceptions", "outageExceptions");
+
     Dialect(TargetServer server, ServerPlan plan) {
         this(server, plan.origin(), Stream.of(plan.pools().stream().map(PoolPlan::jndiName),
                 plan.destinations().stream().map(DestinationPlan::jndiName),
@@ -74,12 +79,17 @@ record Dialect(TargetServer server, Origin origin, Set<String> created, Map<Stri
 
     /** A destination that can be cast to IBM's classes takes all but its names in one property. */
     Map<String, String> properties(DestinationPlan destination, boolean castable) {
-        Map<String, String> all = properties(destination.properties(), destination.variables());
-        String options = all.keySet().stream().filter(name -> castable && !name.startsWith("base")).toList().stream()
+        return joined(properties(destination.properties(), destination.variables()), "options",
+                name -> castable && !name.startsWith("base"));
+    }
+
+    /** Moves some properties into a single one, as {@code name=value; name=value}. */
+    private static Map<String, String> joined(Map<String, String> all, String property, Predicate<String> moves) {
+        String pairs = all.keySet().stream().filter(moves).toList().stream()
                 .map(name -> name + "=" + all.remove(name).replaceAll("[;\\\\]", "\\\\$0"))
                 .collect(Collectors.joining("; "));
-        if (!options.isEmpty()) {
-            all.put("options", options);
+        if (!pairs.isEmpty()) {
+            all.put(property, pairs);
         }
         return all;
     }
@@ -90,8 +100,10 @@ record Dialect(TargetServer server, Origin origin, Set<String> created, Map<Stri
         return all;
     }
 
+    /** On Payara, a port is a {@code BackstopListenerPort} as in the guide, whose form has only the common rows. */
     Map<String, String> properties(PortPlan port) {
-        return values(port.administered(this::jndi));
+        return joined(values(port.administered(this::jndi)), "otherProperties",
+                name -> server == TargetServer.PAYARA && !ROWS_OF_THE_FORM.contains(name));
     }
 
     Map<String, String> activation(PortPlan port, BeanBinding bean, Namespace namespace) {

@@ -10,7 +10,9 @@ import io.github.backstop.migration.plan.Finding.Kind;
 import io.github.backstop.migration.plan.PortPlan;
 import io.github.backstop.migration.plan.ServerPlan;
 import io.github.backstop.port.settings.InvalidPropertyException;
+import io.github.backstop.ra.BackstopListenerPort;
 import io.github.backstop.ra.DeploymentCheck;
+import io.github.backstop.ra.ListenerPortSettings;
 import jakarta.jms.JMSException;
 import jakarta.resource.ResourceException;
 import java.util.ArrayList;
@@ -64,6 +66,7 @@ public final class AdapterJudge {
                     Map<String, String> activation = filledIn(dialect.activation(port, bean, plan.namespace()));
                     bean.declared().forEach(server == TargetServer.LIBERTY ? activation::put : activation::putIfAbsent);
                     judge.deploy(bean.application(), () -> adapter.bean(dialect.jndi(port.jndiName()),
+                            server == TargetServer.PAYARA ? new BackstopListenerPort() : new ListenerPortSettings(),
                             filledIn(dialect.properties(port)), activation));
                 }
             }
