@@ -16,10 +16,6 @@ fail() {
   exit 1
 }
 
-has() {
-  printf '%s\n' "$1" | grep -qE -- "$2"
-}
-
 # Runs a command that has one word on each line.
 run() (
   IFS='
@@ -41,44 +37,20 @@ references() {
     -exec grep -ahoE '\$\{ENV=[A-Za-z_][A-Za-z0-9_]*:?' {} + | cut -d= -f2 | sort -u
 }
 
-store_alias() {
-  alias=$(echo "backstop_$1" | tr A-Z a-z)
-  {
-    [ -z "${AS_ADMIN_PASSWORDFILE:-}" ] || cat "$AS_ADMIN_PASSWORDFILE"
-    # asadmin reads Java properties, in which Unicode escapes protect every character.
-    printf '\n\nAS_ADMIN_ALIASPASSWORD='
-    printf %s "$(value "$1")" | iconv -f UTF-8 -t UTF-16BE | od -An -v -tx1 | tr -d ' \n' | sed 's/..../\\u&/g'
-  } > "$work/password"
-  action=create
-  ! has "$aliases" "^$alias *\$" || action=update
-  asadmin --passwordfile "$work/password" $action-password-alias "$alias"
-}
-
-finish() {
-  status=$?
-  rm -rf "$work"
-  if [ $status != 0 ] && [ -n "$backup" ]; then
-    fail "the set-up is incomplete. Fix the error, start the domain if it is stopped, and run the script again." \
-      "The earlier files are in $backup."
-  fi
-}
-
 [ $# -le 1 ] || fail "usage: sh $setup/payara.sh [DATABASE]"
-. "$internal/load-settings.sh"
+settings=$setup/settings.sh
+[ -f $settings ] || fail "run it from the distribution's directory"
+. "$internal/settings-file.sh"
+set -a
+. $settings
+set +a
+. "$internal/backup.sh"
+. "$internal/payara-domain.sh"
 . "$internal/payara-input.sh"
 
-applications=$(asadmin --terse list-applications) || fail "put asadmin on the path, and start the domain"
+find_domain
 has "$applications" '^backstop +<connector' || fail "the domain has no adapter; run setup/install.asadmin first"
-domain=$(asadmin generate-jvm-report | sed -n 's/^com\.sun\.aas\.instanceRoot = //p')
-config=$domain/config
-[ -O "$config/domain.xml" ] || fail "run it on the domain's host, as the user who owns the domain"
-
-server_umask=$(umask)
-umask 077
-backup=
-work=$(mktemp -d "$domain/backstop-setup.XXXXXX")
-trap finish EXIT
-trap 'exit 1' HUP INT TERM
+begin_work "$domain"
 
 edit > /dev/null
 missing=
@@ -88,15 +60,13 @@ done
 [ -z "$missing" ] || fail "the restart needs variables that this shell lacks:$missing." \
   "Export them, for example with: set -a; . ./secrets.env; set +a"
 
-backup=$(mktemp -d "$domain/backstop-backup-$(date +%Y%m%d-%H%M%S).XXXXXX")
-for file in domain.xml domain-passwords $secret_properties; do
-  [ ! -f "$config/$file" ] || cp "$config/$file" "$backup"
-done
-printf 'Copied domain.xml and the stored secrets to %s\n' "$backup"
+back_up "$config/domain.xml" "$config/domain-passwords" "$config/backstop.metrics.token" "$config/backstop.webhook.url"
 
-# The trial's bean would consume the production queue's messages. After the first run, it is there on purpose.
-if has "$applications" '^sample ' && ! grep -qF -e "$mark" -e ENV=MQ_ADDRESSES "$config/domain.xml"; then
-  asadmin undeploy sample
+if ! grep -qF -e "$mark" -e ENV=MQ_ADDRESSES "$config/domain.xml"; then
+  # The trial's bean would consume the production queue's messages. After the first run, it is there on purpose.
+  ! has "$applications" '^sample ' || asadmin undeploy sample
+  # Later, a new node id could hide transactions from recovery.
+  grep -q 'name=.xa-servername' "$config/domain.xml" || asadmin set "$node_id"
 fi
 grep -q '<resource-adapter-config.*"backstop"' "$config/domain.xml" || asadmin create-resource-adapter-config backstop
 
@@ -117,14 +87,10 @@ if [ -n "$database" ]; then
   has "$(asadmin --terse list-jdbc-resources)" '^jdbc/shop$' || run "$create_resource"
 fi
 
-aliases=$(asadmin --terse list-password-aliases)
-for name in $passwords; do
-  [ -z "$(value "$name")" ] || store_alias "$name"
-done
-[ ! -f "$config/domain-passwords" ] || chmod go-rwx "$config/domain-passwords"
+store_aliases value $passwords
 
 # A running server applies each property at once, so its ports would deliver with half of the new connection.
-asadmin stop-domain --domaindir "$(dirname "$domain")" "$(basename "$domain")"
+domain_command stop
 edit
 needed=$(references | tr -d : | sort -u)
 for file in $secret_properties; do
@@ -143,7 +109,7 @@ for name in $known; do
   has "$needed" "^$name\$" || unset "$name"
 done
 umask "$server_umask"
-asadmin start-domain --domaindir "$(dirname "$domain")" "$(basename "$domain")"
+domain_command start
 
 for name in $(sed -n 's/^ *export  *\([A-Za-z0-9_]*\)=.*/\1/p' $settings); do
   has "$known $needed" "(^| )$name( |\$)" || case $name in

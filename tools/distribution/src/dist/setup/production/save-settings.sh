@@ -12,9 +12,11 @@ fail() {
   exit 1
 }
 
-[ $# -eq 1 ] || fail "usage: sh setup/production/save-settings.sh FILE"
-[ -f setup/production/internal/load-settings.sh ] || fail "run it from the distribution's directory"
-. setup/production/internal/load-settings.sh
+[ $# -eq 1 ] || [ $# -eq 2 ] || fail "usage: sh setup/production/save-settings.sh FILE [SETTINGS]"
+[ -f setup/production/internal/settings-file.sh ] || fail "run it from the distribution's directory"
+settings=${2:-setup/production/settings.sh}
+[ -f "$settings" ] || fail "$settings is missing"
+. setup/production/internal/settings-file.sh
 
 file=$1
 begin='# Begin of the values from settings.sh. save-settings.sh replaces these lines.'
@@ -30,21 +32,7 @@ markers=$(printf '%s\n' "$before" | grep -F -e "$begin" -e "$end" | tr -d '\r\n'
 [ -z "$markers" ] || [ "$markers" = "$begin$end" ] ||
   fail "$file has lost a comment that encloses the values from settings.sh; delete those values and the other comment"
 
-exported() {
-  awk 'BEGIN { for (name in ENVIRON) if (name ~ /^[A-Za-z][A-Za-z0-9_]*$/) print name }' | sort
-}
-
-# The calling shell may have loaded settings.sh already, so take every export back to see which ones it makes.
-names=$(
-  set +e
-  for name in $(exported | grep -vxE 'SHELLOPTS|BASHOPTS|E?UID'); do
-    eval "value=\${$name-}; unset $name; $name=\$value"
-  done
-  others=$(exported)
-  set -a
-  . "$settings" > /dev/null 2>&1
-  exported | grep -vxF -e PWD -e "${others:-PWD}"
-) || fail "$settings sets no variable"
+names=$(setting_names) || fail "$settings sets no variable"
 
 # Liberty takes a value literally, with any quotes, unless this comment makes it run the file as a script.
 literal=false
@@ -57,11 +45,8 @@ for name in $names; do
   if printf '%s\n' "$before" | sed "/$begin/,/$end/d" | grep -Eq "^[[:space:]]*(export +)?$name="; then
     fail "both $file and $settings set $name; remove it from one of them"
   fi
-  eval "value=\$$name"
-  [ "$(printf %s "$value" | tr -d '\r\n')" = "$value" ] || fail "$name has a line break"
-  case $value in
-    *'${'*) fail "$name contains \${, which the server would take for a variable" ;;
-  esac
+  check_setting "$name"
+  value=$(setting "$name")
   if [ -n "$(printf %s "$value" | LC_ALL=C tr -d '\001-\177')" ]; then
     echo "Warning: $name is not ASCII. Start the server with a UTF-8 locale, such as LANG=C.UTF-8," \
       "or Java reads another value." >&2
@@ -69,7 +54,7 @@ for name in $names; do
   if $literal; then
     line="$name=$value"
   else
-    line="export $name='$(printf '%s\n' "$value" | sed "s/'/'\\\\''/g")'"
+    line=$(export_line "$name")
   fi
   lines="$lines$line
 "

@@ -45,11 +45,14 @@ class ProductionRouteIT {
     }
 
     @Test
-    void tenStepsWithOneFormLeadToACleanCheck() throws Exception {
+    void elevenStepsWithOneFormLeadToACleanCheck() throws Exception {
         makeTheFirstPort();
         Queue<String> commands = commandsOfTheRoute();
-        assertThat(commands.size() + STEPS_WITHOUT_A_COMMAND).isLessThanOrEqualTo(10);
+        assertThat(commands.size() + STEPS_WITHOUT_A_COMMAND).isLessThanOrEqualTo(11);
 
+        Path keys = home.resolve("examples/orders/setup/keys.sh");
+        Files.writeString(keys, Files.readString(keys).replace("mq-secret", "'" + MQ_PASSWORD + "'"));
+        run(commands.remove());
         run(commands.remove());
         try (Program queueManager = start(commands.remove());
                 DatabaseServer database = DatabaseProduct.POSTGRESQL.create()) {
@@ -64,7 +67,8 @@ class ProductionRouteIT {
             installation.awaitConsole();
             editThePort();
             run(commands.remove());
-            run(commands.remove());
+            String put = commands.remove();
+            run(put);
             awaitRows(database, "hello");
 
             assertThat(run(commands.remove())).contains("Passed: 0 errors and 0 warnings for 1 port")
@@ -75,7 +79,7 @@ class ProductionRouteIT {
 
             assertThat(run(script)).as("a second run").doesNotContain(" -> ");
             assertThat(installation.server().domainXml()).contains("\"applicationName\" value=\"shop\"");
-            run("bin/backstop put ORDERS again");
+            run(put.replace("hello", "again"));
             awaitRows(database, "hello", "again");
         }
     }
@@ -107,7 +111,8 @@ class ProductionRouteIT {
 
     private Queue<String> commandsOfTheRoute() throws IOException {
         String page = Files.readString(home.resolve("docs/guide/production.md"))
-                .replaceFirst("(?s)### The other servers.*?\n## ", "").replace("1414", String.valueOf(mqPort));
+                .replaceAll("(?s)## (A migrated application|Payara Micro).*?\n## ", "")
+                .replace("1414", String.valueOf(mqPort)).replace("mq-secret", "'" + MQ_PASSWORD + "'");
         return Pattern.compile("(?s)```sh\n(.*?)```").matcher(page).results().flatMap(block -> block.group(1).lines())
                 .collect(Collectors.toCollection(ArrayDeque::new));
     }

@@ -27,14 +27,18 @@ final class GuidePayara implements AutoCloseable {
         Runtime.getRuntime().addShutdownHook(atExit);
     }
 
-    void makeTheFirstPort() throws IOException {
+    void startANewDomain() {
         payara.launch(shop.site(), shop.install("payara").resolve("bin/asadmin"), shop.file(DOMAIN).getParent());
         shop.set("AS_ADMIN_HOST", "127.0.0.1");
         shop.set("AS_ADMIN_PORT", payara.adminPort());
         shop.set("AS_ADMIN_PASSWORDFILE", shop.file("operator.password"));
         shop.set("DOMAIN", shop.file(DOMAIN));
-        shop.change("setup/install.asadmin", "1414", String.valueOf(shop.site().mqPort()));
         run("asadmin set configs.config.server-config.jms-service.type=DISABLED");
+    }
+
+    void makeTheFirstPort() throws IOException {
+        startANewDomain();
+        shop.change("setup/install.asadmin", "1414", String.valueOf(shop.site().mqPort()));
         assertThat(Files.readAllLines(shop.file("docs/guide/first-port.md")))
                 .filteredOn(line -> line.startsWith("asadmin ")).hasSize(2)
                 .allSatisfy(command -> assertThat(run(command)).doesNotContain("failed."));

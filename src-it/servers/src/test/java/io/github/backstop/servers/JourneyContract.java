@@ -4,7 +4,6 @@ package io.github.backstop.servers;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.github.backstop.qmgr.EmbeddedQueueManager;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,7 +34,7 @@ abstract class JourneyContract {
     Installation shop;
     Chat chat;
     final List<String> sent = new ArrayList<>();
-    private Path mqUsers;
+    private CheckedLogins logins;
 
     /** Installs and starts the server, and returns when deploy/sample.jar is deployed. */
     abstract void makeTheFirstPort() throws Exception;
@@ -72,16 +71,8 @@ abstract class JourneyContract {
     @BeforeEach
     void install(@TempDir Path temporary) throws Exception {
         chat = new Chat();
-        mqUsers = Files.createFile(temporary.resolve("users"));
-        shop = new Installation(getClass().getSimpleName(), firstRelease(), password("store"),
-                EmbeddedQueueManager.named("QM1").user("tester", "unused", "mqm").users(mqUsers));
-        // The first port and the test's client have no login.
-        shop.queues().mqsc("""
-                ALTER AUTHINFO(SYSTEM.DEFAULT.AUTHINFO.IDPWOS) AUTHTYPE(IDPWOS) CHCKCLNT(OPTIONAL)
-                SET CHLAUTH(SYSTEM.DEF.SVRCONN) TYPE(ADDRESSMAP) ADDRESS('127.0.0.1') USERSRC(MAP) MCAUSER('tester')
-                SET CHLAUTH(SYSTEM.DEF.SVRCONN) TYPE(BLOCKUSER) USERLIST('nobody')""");
-        // The test's database asks only this user for a password.
-        shop.database().execute("create user clerk; grant all on invoice to clerk");
+        logins = new CheckedLogins(temporary);
+        shop = logins.install(getClass().getSimpleName(), firstRelease(), password("store"));
         shop.export("DB_USER", "clerk");
         changeMqPassword(password("mq"));
         changeDatabasePassword(password("db"));
@@ -155,14 +146,12 @@ abstract class JourneyContract {
     }
 
     private void changeMqPassword(String password) throws IOException {
-        run("printf %s " + Installation.quoted(password) + " | bin/backstop qmgr --hash-password orders > "
-                + Installation.quoted(mqUsers.toString()));
-        shop.queues().mqsc("REFRESH SECURITY TYPE(CONNAUTH)");
+        logins.setMqPassword(password);
         shop.export("MQ_PASSWORD", password);
     }
 
     private void changeDatabasePassword(String password) throws IOException, SQLException {
-        shop.database().execute("alter user clerk password '" + password.replace("'", "''") + "'");
+        logins.setDatabasePassword(password);
         shop.export("DB_PASSWORD", password);
     }
 

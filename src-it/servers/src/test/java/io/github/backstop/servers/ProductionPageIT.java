@@ -54,12 +54,12 @@ class ProductionPageIT {
         site.write(withOwnPassword(Distribution.read(site, keys)), keys);
         chat = new Chat();
         setTheOptionalVariables();
-        queueManager = shell("qmgr", withOwnPassword(page("sh examples", "BACKSTOP_KEY_STORE"))).start()
+        queueManager = shell("qmgr", withOwnPassword(page("sh examples", "echo mq-secret", "BACKSTOP_KEY_STORE"))).start()
                 .awaitOutput("listening on");
     }
 
     private static String withOwnPassword(String script) {
-        return script.replace("store-secret", "'" + SECRET + "'");
+        return script.replaceAll("(store|mq)-secret", Matcher.quoteReplacement("'" + SECRET + "'"));
     }
 
     private void setTheOptionalVariables() throws IOException {
@@ -157,7 +157,7 @@ class ProductionPageIT {
         try (Connection rival = database.connect(); Statement statement = rival.createStatement()) {
             rival.setAutoCommit(false);
             statement.execute("insert into invoice values ('interrupted')");
-            run("bin/backstop put ORDERS interrupted");
+            run(page("bin/backstop put").replace("hello", "interrupted"));
             await().until(() -> !database.query("select pid from pg_locks where not granted").isEmpty());
             server.kill();
             await().until(server::hasEnded);
@@ -168,7 +168,7 @@ class ProductionPageIT {
     /** Returns the check's report. */
     private String deliverAndPassTheCheck(int port) throws IOException {
         environment.put("BACKSTOP_URL", "http://127.0.0.1:" + port + "/backstop");
-        run("bin/backstop put ORDERS hello");
+        run(page("bin/backstop put"));
         String show = "bin/backstop show LP.ORDERS --json --user operator";
         await().ignoreExceptions().untilAsserted(() -> assertThat(run(show)).contains("\"committed\":1"));
         chat.awaitTest(() -> run("bin/backstop test-webhook --user operator"));

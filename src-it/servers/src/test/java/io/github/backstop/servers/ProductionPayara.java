@@ -80,7 +80,7 @@ final class ProductionPayara implements AutoCloseable {
     }
 
     private String microCommand() throws IOException {
-        return String.join("\n", shop.page("guide/production.md", "Payara Micro").subList(1, 3))
+        return String.join("\n", shop.page("guide/production.md", "Payara Micro").subList(2, 4))
                 + " --port " + httpPort;
     }
 

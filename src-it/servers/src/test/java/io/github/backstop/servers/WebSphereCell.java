@@ -39,13 +39,7 @@ final class WebSphereCell {
 
     static Path create(Site site, int databasePort) throws IOException {
         Path cell = site.copy(Path.of("src/test/resources/migration/cell"), "cell");
-        site.write("""
-                <VariableMap>
-                  <entries symbolicName="MQ_PORT" value="%d"/>
-                  <entries symbolicName="DATABASE_PORT" value="%d"/>
-                  <entries symbolicName="DRIVER_PATH" value="%s"/>
-                </VariableMap>
-                """.formatted(site.mqPort(), databasePort, site.directory()), "cell/nodes/node1/variables.xml");
+        writeVariables(site, databasePort, site.directory());
         Path application = cell.resolve("applications/shop.ear");
         Path ear = site.directory().resolve("jakarta.ear");
         try (FileSystem modules = FileSystems.newFileSystem(ear, Map.of("create", "true"))) {
@@ -65,13 +59,27 @@ final class WebSphereCell {
             }
             oneClass(modules.getPath("shop.war"), "WEB-INF/classes/", "OpeningListener");
         }
+        toJavax(ear, application.resolve("shop.ear"));
+        return cell;
+    }
+
+    static void writeVariables(Site site, int databasePort, Path drivers) {
+        site.write("""
+                <VariableMap>
+                  <entries symbolicName="MQ_PORT" value="%d"/>
+                  <entries symbolicName="DATABASE_PORT" value="%d"/>
+                  <entries symbolicName="DRIVER_PATH" value="%s"/>
+                </VariableMap>
+                """.formatted(site.mqPort(), databasePort, drivers), "cell/nodes/node1/variables.xml");
+    }
+
+    static void toJavax(Path archive, Path copy) throws IOException {
         Migration toJavax = new Migration();
         toJavax.setEESpecProfile(new JavaxProfile());
-        toJavax.setSource(ear.toFile());
-        toJavax.setDestination(application.resolve("shop.ear").toFile());
+        toJavax.setSource(archive.toFile());
+        toJavax.setDestination(copy.toFile());
         toJavax.execute();
         assertThat(toJavax.hasConverted()).isTrue();
-        return cell;
     }
 
     /** Also gives IBM's classes the names that they have on WebSphere. */

@@ -54,6 +54,21 @@ class PayaraScriptTest {
                 .containsExactlyInAnyOrder(before, HOOK + "\n", domain.read(SETTINGS));
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void theFirstRunGivesANodeIdToADomainWithoutOne(boolean hasOne) throws Exception {
+        if (hasOne) {
+            domain.change(XML, "</domain>", "<property name=\"xa-servername\" value=\"own\"/></domain>");
+        }
+
+        domain.run("", 0);
+        domain.run("", 0);
+
+        assertThat(domain.read("commands").lines()).filteredOn(line -> line.contains("xa-servername"))
+                .hasSize(hasOne ? 0 : 1)
+                .allMatch(line -> line.endsWith("=${com.sun.aas.hostName}${com.sun.aas.instanceRoot}"));
+    }
+
     @Test
     void busyBoxWritesTheSameDomain(@TempDir Path directory) throws Exception {
         ScriptedDomain small = ScriptedDomain.create(directory);
@@ -147,7 +162,7 @@ class PayaraScriptTest {
 
         assertThat(domain.run("", 0)).contains("backstop.webhook.url: not taken", "_URI of settings.sh is not stored",
                 "MQ_KEEP_ORDER has no effect");
-        assertThat(domain.read(XML)).contains("'mine'", "ADAPTER_STOPPED").doesNotContain("http://", "urlFile");
+        assertThat(domain.read(XML)).contains("'mine'").doesNotContain("http://", "urlFile");
     }
 
     /** That release's script wrote the file, with a pool, a webhook and its afterSeconds. */

@@ -32,7 +32,7 @@ class SaveSettingsTest {
     @BeforeEach
     void install() throws IOException {
         Files.createDirectories(home.resolve("setup/production/internal"));
-        for (String name : List.of("save-settings.sh", "internal/load-settings.sh")) {
+        for (String name : List.of("save-settings.sh", "internal/settings-file.sh")) {
             Files.copy(Path.of("src/dist/setup/production", name), home.resolve("setup/production/" + name));
         }
         write(SETTINGS, "export BACKSTOP_HOME=\"$PWD\"\n# export MQ_KEEP_ORDER=false\nexport MQ_PASSWORD='"

@@ -20,15 +20,19 @@ record ScriptedDomain(Path home) {
     static final String SETTINGS = "setup/production/settings.sh";
     private static final String ASADMIN = """
             #!/bin/sh
+            cd "$(dirname "$0")"
             case $* in
               *list-applications) printf 'backstop  <connector>\\nsample  <ejb>\\n' ;;
-              generate-jvm-report) echo "com.sun.aas.instanceRoot = $PWD/domain" ;;
+              generate-jvm-report) echo "com.sun.aas.instanceRoot = $PWD/domain"
+                echo "com.sun.aas.installRoot = $PWD/payara" ;;
               *list-jdbc-connection-pools) echo shop ;;
               '--terse get '*) echo "$3=300" ;;
               --terse*) ;;
+              *-file-user*) ;;
               --passwordfile*) cp "$2" "$4" ;;
               start-domain*) env > environment ;;
-              *) echo "$*" >> commands ;;
+              *shop.ear) echo "$*" >> commands; echo 'Application deployed with name shop.' ;;
+              *) printf '%s\\n' "$*" >> commands ;;
             esac
             """;
     private static final String FIRST_PORT = """
@@ -76,7 +80,11 @@ record ScriptedDomain(Path home) {
     }
 
     String run(String database, int exitCode) throws IOException, InterruptedException {
-        Process script = new ProcessBuilder("sh", "-c", "PATH=\"$PWD:$PATH\" sh setup/production/payara.sh " + database)
+        return shell("sh setup/production/payara.sh " + database, exitCode);
+    }
+
+    String shell(String commands, int exitCode) throws IOException, InterruptedException {
+        Process script = new ProcessBuilder("sh", "-c", "PATH=\"$PWD:$PATH\"; " + commands)
                 .directory(home.toFile()).redirectErrorStream(true).start();
         String output = new String(script.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertThat(script.waitFor()).as(output).isEqualTo(exitCode);

@@ -1,0 +1,103 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.servers;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.github.backstop.servers.golive.Booked;
+import io.github.backstop.servers.golive.BookingBean;
+import io.github.backstop.servers.golive.PayingBean;
+import io.github.backstop.servers.golive.PricingBean;
+import io.github.backstop.servers.golive.Rows;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** A cell with three beans, on a queue manager that checks passwords and grants, and the guide's steps for it. */
+final class MigratedShop implements AutoCloseable {
+    static final String OUTPUT = "out/node1.server1";
+    private static final Path FILES = Path.of("src/test/resources/migration/go-live");
+
+    final Installation shop;
+    private final CheckedLogins logins;
+
+    MigratedShop(String name, Path temporary) throws IOException, SQLException {
+        logins = new CheckedLogins(temporary);
+        shop = logins.install(name, Distribution.ZIP, password("store"));
+        logins.setMqPassword(password("mq"));
+        logins.setDatabasePassword(password("db"));
+        shop.queues().mqsc(Files.readString(FILES.resolve("old.mqsc")));
+        shop.database().execute("""
+                create table booked (id text primary key, body integer);
+                create table payment (body integer); create table price (body integer);
+                grant all on booked, payment, price to clerk""");
+        writeCell();
+    }
+
+    private static String password(String name) {
+        return JourneyContract.SECRET + " $HOME:a=b'c&" + name;
+    }
+
+    private void writeCell() throws IOException {
+        Site site = shop.site();
+        site.copy(FILES.resolve("cell"), "cell");
+        site.write(Files.readString(FILES.resolveSibling("cell/security.xml"))
+                .replace("node1/returns\" userId=\"returns", "node1/clerk\" userId=\"clerk"), "cell/security.xml");
+        WebSphereCell.writeVariables(site, shop.database().port(), shop.file("deploy"));
+        Path beans = new Archive()
+                .classes("", Booked.class, BookingBean.class, PayingBean.class, PricingBean.class, Rows.class)
+                .file("META-INF/", FILES.resolve("ibm-ejb-jar-bnd.xml"))
+                .file("META-INF/", FILES.resolve("persistence.xml")).write(shop.file("beans.jar"));
+        WebSphereCell.toJavax(new Archive().file("", beans).write(shop.file("jakarta.ear")),
+                Files.createDirectories(shop.file("cell/applications/shop.ear")).resolve("shop.ear"));
+    }
+
+    /** Runs migrate, and fills in what it has left blank. */
+    void migrate(String options) throws IOException {
+        run("bin/backstop migrate cell out" + options);
+        Map<String, String> values = Map.of("MQ_NODE1_ORDERS_PASSWORD", password("mq"),
+                "MQ_NODE1_CLERK_PASSWORD", password("db"), "MQ_JMS_CF_SSLPEERNAME", "CN=QM1",
+                "MQ_KEYS_FILE", shop.file("orders.p12").toString(), "MQ_KEYS_PASSWORD", password("store"),
+                "MQ_TRUST_FILE", shop.file("trust.p12").toString(), "MQ_TRUST_PASSWORD", password("store"),
+                "OPERATOR_PASSWORD", Files.readString(shop.file("password")));
+        Path secrets = shop.file(OUTPUT + "/secrets.env");
+        Files.writeString(secrets, Pattern.compile("(?m)^(\\w+)=$").matcher(Files.readString(secrets))
+                .replaceAll(blank -> {
+                    assertThat(values).containsKey(blank.group(1));
+                    return Matcher.quoteReplacement(blank.group() + Installation.quoted(values.get(blank.group(1))));
+                }));
+    }
+
+    void handOverTheMqsc() throws IOException {
+        shop.queues().mqsc(Files.readString(shop.file(OUTPUT + "/production.mqsc")));
+    }
+
+    /** Returns the guide's command for the server. */
+    String script(String server) throws IOException {
+        return shop.page(JourneyContract.PRODUCTION, "A migrated application").stream()
+                .filter(line -> line.contains(OUTPUT + " " + server)).findFirst().orElseThrow();
+    }
+
+    /** Changes the password at the queue manager, and in secrets.env. */
+    void rotateTheMqPassword() throws IOException {
+        logins.setMqPassword(password("new mq"));
+        shop.change(OUTPUT + "/secrets.env", Installation.quoted(password("mq")),
+                Installation.quoted(password("new mq")));
+    }
+
+    /** Runs commands in a shell without variables, and returns their output. */
+    String run(String script) {
+        Command command = shop.freshShell(script);
+        command.run();
+        assertThat(command.text()).doesNotContain(JourneyContract.SECRET);
+        return command.text();
+    }
+
+    @Override
+    public void close() throws IOException, SQLException {
+        shop.close();
+    }
+}

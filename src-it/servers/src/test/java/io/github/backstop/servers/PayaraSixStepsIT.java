@@ -1,0 +1,43 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.servers;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+
+/** Begins on the first port's domain. */
+class PayaraSixStepsIT extends SixStepsContract {
+    private GuidePayara payara;
+
+    @Override
+    void installTheServer() throws IOException {
+        payara = new GuidePayara(shop);
+        migrated.run("cp \"$NEW\"/deploy/sample.jar deploy");
+        payara.makeTheFirstPort();
+    }
+
+    @Override
+    void runTheScript() throws IOException {
+        assertThat(payara.start(migrated.script("payara"))).doesNotContain(JourneyContract.SECRET);
+        assertThat(shop.file(GuidePayara.DOMAIN + "/config/domain.xml")).content()
+                .doesNotContain(JourneyContract.SECRET, "${ENV=", "\"sample\"", "lp/orders", "backstopPool");
+        assertThat(payara.environment()).doesNotContain(JourneyContract.SECRET);
+    }
+
+    @Override
+    void restartFromAnEmptyEnvironment() {
+        payara.start("asadmin stop-domain; " + EMPTY_ENVIRONMENT + "asadmin start-domain");
+    }
+
+    @Override
+    int httpPort() {
+        return payara.httpPort();
+    }
+
+    @Override
+    void endTheServer() {
+        if (payara != null) {
+            payara.close();
+        }
+    }
+}

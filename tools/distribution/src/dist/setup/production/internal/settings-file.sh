@@ -1,0 +1,47 @@
+# SPDX-License-Identifier: Apache-2.0
+# Validates and reads the file $settings, for a script that defines fail. No error quotes it, because it holds passwords.
+[ -z "$(find -L "$settings" -perm -040 -o -perm -004)" ] || chmod go-rwx "$settings" 2> /dev/null ||
+  echo "Warning: not only its owner can read $settings, which holds passwords." >&2
+if LC_ALL=C grep -qE "$(printf '\r|^\357\273\277|^\377\376|^\376\377')" "$settings"; then
+  fail "$settings has Windows line ends or a byte order mark; save it as plain UTF-8 with LF"
+fi
+if ! errors=$(sh -eu "$settings" 2>&1 > /dev/null < /dev/null) || [ -n "$errors" ]; then
+  number=$(printf '%s\n' "$errors" | sed -n '1s/^[^:]*:[ a-z]*\([0-9][0-9]*\):.*/\1/p')
+  fail "$settings has an error${number:+ in or before line $number}; put each value in single quotes"
+fi
+
+exported() {
+  awk 'BEGIN { for (name in ENVIRON) if (name ~ /^[A-Za-z][A-Za-z0-9_]*$/) print name }' | sort
+}
+
+# The calling shell may have loaded the file already, so take every export back to see which ones it makes.
+setting_names() (
+  set +e
+  for name in $(exported | grep -vxE 'SHELLOPTS|BASHOPTS|E?UID'); do
+    eval "value=\${$name-}; unset $name; $name=\$value"
+  done
+  set -- "$(exported)"
+  set -a
+  . "$settings" > /dev/null 2>&1
+  exported | grep -vxF -e PWD -e "${1:-PWD}"
+)
+
+# A subshell reads the file, whose variables may have the names of the script's own.
+setting() (
+  . "$settings" > /dev/null
+  eval "printf %s \"\$$1\""
+)
+
+# Fails unless a server would read the variable as it stands.
+check_setting() {
+  # The dot keeps a final line break from being dropped.
+  text=$(setting "$1" && echo .)
+  [ "$(printf %s "$text" | tr -d '\r\n')" = "$text" ] || fail "$1 has a line break"
+  case $text in
+    *'${'*) fail "$1 contains \${, which the server would take for a variable" ;;
+  esac
+}
+
+export_line() {
+  printf "export %s='%s'\n" "$1" "$(setting "$1" | LC_ALL=C sed "s/'/'\\\\''/g")"
+}
