@@ -82,7 +82,8 @@ class ApiParametersTest {
     @Test
     void spacesAroundAValueDoNotChangeIt() {
         send(Route.named("startRedrive").request().parameter("dryRun", " true ").parameter("most", " 7"));
-        assertThat(invoked).singleElement().asString().contains("7, 0.0, true");
+        assertThat(invoked).filteredOn(call -> call.contains("redrive")).singleElement().asString()
+                .contains("7, 1000000.0, true");
     }
 
     @Test

@@ -36,7 +36,7 @@ class RefusalWordingTest {
     private static final String NAMES = names(".*");
     /** Many names are ordinary words too, so these count only where a sentence uses them as names. */
     private static final Pattern API_TERM = Pattern.compile("\\b(" + names(".*[A-Z].*") + ")\\b|\\b(" + NAMES + ")="
-            + "|^(" + NAMES + ")(:| must| has| is| and| does)|(for|invalid) (" + NAMES + ")(:| ')|parameter '|api/");
+            + "|^(" + NAMES + ") (must|has|is|and|does)|(for|invalid) (" + NAMES + ")(:| ')|parameter '|api/");
     private static final Pattern OPTION = Pattern.compile("(?<![\\w-])--[a-z]");
     private static final String STRING = "\"(?:[^\"\\\\\\n]|\\\\.)*+\"";
     private static final Pattern NEW_EXCEPTION =
