@@ -13,7 +13,7 @@
 <section class="card" id="cause">
   <div class="heading">
     <h2 class="${cause.isKnown() ? "toned bad" : ""}">${cause.title()}</h2>
-    <a class="buttons" href="${Link.to("messages").with("group", cause.variantId()).href()}">Others with this cause</a>
+    <a class="buttons" href="${Link.to("messages").with("group", cause.groupId()).href()}">Others with this cause</a>
   </div>
   <div class="padded stack">
     @if(!cause.advice().isEmpty())<p>${PortStory.capital(cause.advice())}</p>@endif

@@ -5,6 +5,7 @@
 @import io.github.backstop.console.pages.html.Format
 @import io.github.backstop.console.pages.html.Link
 @import io.github.backstop.console.pages.html.Visit
+@import io.github.backstop.port.internal.cause.Variant
 @import java.util.List
 @param FailuresServlet.Groups page
 !{Visit visit = page.visit();}
@@ -35,30 +36,39 @@
           <tbody>
           @for(FailureGroup group : groups)
             !{Link members = Link.to("messages").with("port", visit.get("port")).with("group", group.id());}
+            !{List<FailureGroup> patterns = page.patternsOf(group);}
             <tr data-key="${group.id()}">
               <td class="number count">${Format.number(group.count())}</td>
               <td class="fill">
                 <a class="cause" href="${members.href()}">${group.cause().title()}</a>
-                @template.failure.variant(group.cause().title(), group.cause().variant().codes(),
-                    group.count(), group.cause().variant().holdsOtherTexts(), group.cause().variant().pattern(),
-                    group.example(), group.cause().frame())
+                @if(patterns.isEmpty())
+                  @template.failure.variant(group.cause().title(), group.cause().variant().codes(), group.count(),
+                      group.variants() > 1 || group.cause().variant().holdsOtherTexts(),
+                      group.cause().variant().pattern(), group.example(), group.cause().frame())
+                @else
+                  <p class="quiet">${Format.count(patterns.size(), "pattern")}, listed below</p>
+                  <code class="quiet" title="${group.cause().frame()}"
+                  >${Format.unqualified(group.cause().frame())}</code>
+                @endif
                 @template.failure.expiry("The first expires at", group.firstExpiry())
                 <p class="quiet">${group.cause().isKnown() ? group.cause().advice()
                     : "The journal has no failure for these messages."}</p>
               </td>
-              <td class="tight">
-                @for(List<String> names : List.of(group.ports(), group.queues()))
-                  <span class="two-lines where" title="${String.join(", ", names)}">${String.join(", ", names)}</span>
-                @endfor
-              </td>
-              <td data-label="First">@template.part.time(group.firstFailure())</td>
-              <td data-label="Last">@template.part.time(group.newest())</td>
-              <td>
-                @if(visit.operator())
-                  <p class="buttons">@template.failure.actions(visit, members.at("confirm"))</p>
-                @endif
-              </td>
+              @template.failure.groupCells(visit, group, members)
             </tr>
+            @for(FailureGroup part : patterns)
+              !{Link some = members.with("group", part.id());}
+              !{Variant variant = part.cause().variant();}
+              <tr class="part" data-key="${part.id()}">
+                <td class="number"><a href="${some.href()}">${Format.count(part.count(), "message")}</a></td>
+                <td class="fill">
+                  @template.failure.variant(part.cause().title(), variant.codes(), part.count(),
+                      variant.holdsOtherTexts(), variant.pattern(), part.example(), "")
+                  @template.failure.expiry("The first expires at", part.firstExpiry())
+                </td>
+                @template.failure.groupCells(visit, part, some)
+              </tr>
+            @endfor
           @endfor
           </tbody>
         </table>

@@ -16,4 +16,4 @@
   <p class="quiet">For example:</p>
 @endif
 <span class="two-lines" title="${example}">${text}</span>
-<code class="quiet" title="${frame}">${Format.unqualified(frame)}</code>
+@if(!frame.isEmpty())<code class="quiet" title="${frame}">${Format.unqualified(frame)}</code>@endif

@@ -19,8 +19,10 @@ import io.github.backstop.port.internal.privacy.ViewerLimit;
 import jakarta.inject.Inject;
 import jakarta.servlet.annotation.WebServlet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Failed messages, grouped by cause or as a list. */
 @WebServlet({"/failures", "/messages"})
@@ -34,8 +36,20 @@ public class FailuresServlet extends ViewServlet {
     @Inject transient Fleet fleet;
     @Inject transient ContentSearches retryingSearches;
 
-    /** The groups of one port, or of all. */
-    public record Groups(Visit visit, FailureGroups found, JournalStatus journal, List<FleetPort> retrying) { }
+    /**
+     * The groups of one port, or of all.
+     *
+     * @param variants by the id of their group
+     */
+    public record Groups(Visit visit, FailureGroups found, Map<String, List<FailureGroup>> variants,
+            JournalStatus journal, List<FleetPort> retrying) {
+
+        /** Returns none if the group's own row says it all. */
+        public List<FailureGroup> patternsOf(FailureGroup group) {
+            List<FailureGroup> parts = variants.getOrDefault(group.id(), List.of());
+            return parts.size() > 1 ? parts : List.of();
+        }
+    }
 
     /** One page of the messages that match. */
     public record Listing(Visit visit, Criteria criteria, Optional<FailureGroup> group, MessagePage page,
@@ -54,11 +68,13 @@ public class FailuresServlet extends ViewServlet {
 
     @Override
     protected View view(Visit visit) {
+        Criteria criteria = Criteria.of(visit);
         if (visit.link().path().equals("failures")) {
-            return new View("failure/groups", new Groups(visit, Criteria.of(visit).groups(messages, true),
+            Map<String, List<FailureGroup>> variants = criteria.groups(messages, true).groups().stream()
+                    .collect(Collectors.groupingBy(variant -> variant.cause().groupId()));
+            return new View("failure/groups", new Groups(visit, criteria.groups(messages, false), variants,
                     journal.status(), new RetryingMessages(fleet).ports(visit.get("port"))));
         }
-        Criteria criteria = Criteria.of(visit);
         return new View("failure/messages", new Listing(visit, criteria, criteria.group(messages),
                 messages.page(criteria.query(), visit.get("cursor"), PAGE_SIZE, visit.requester()),
                 retrying(visit, criteria)));
