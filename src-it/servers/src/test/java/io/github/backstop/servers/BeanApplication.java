@@ -43,11 +43,14 @@ import java.util.stream.Stream;
 record BeanApplication(List<BeanCell> cells, List<SequencePort> sequencePorts) {
 
     private static final String CLASSES = "WEB-INF/classes/";
+    /** Their beans keep something in a field from one message to the next. */
+    private static final List<String> ONE_INSTANCE =
+            Stream.concat(KeptObjects.PORTS.stream(), AfterCommitSends.PORTS.stream()).toList();
 
     /** Each is also the name of a bean and of a queue. */
     List<String> ports() {
         return Stream.of(cells.stream().map(BeanCell::name), sequencePorts.stream().map(SequencePort::name),
-                KeptObjects.PORTS.stream(), AfterCommitSends.PORTS.stream()).flatMap(names -> names).toList();
+                ONE_INSTANCE.stream()).flatMap(names -> names).toList();
     }
 
     String mqsc() {
@@ -71,7 +74,7 @@ record BeanApplication(List<BeanCell> cells, List<SequencePort> sequencePorts) {
                 .classes(CLASSES, sequencePorts.stream().map(SequencePort::bean).toArray(Class<?>[]::new))
                 .text("WEB-INF/beans.xml", "")
                 .text("WEB-INF/ejb-jar.xml", BeanDescriptors.ejbJar(beans))
-                .text("WEB-INF/glassfish-ejb-jar.xml", BeanDescriptors.glassFish(ports()))
+                .text("WEB-INF/glassfish-ejb-jar.xml", BeanDescriptors.glassFish(ports(), ONE_INSTANCE))
                 .file("WEB-INF/", Path.of("src/test/resources/chaos/jboss-ejb3.xml"));
         if (cells.isEmpty()) {
             return archive;

@@ -4,10 +4,13 @@ package io.github.backstop.servers;
 import static java.util.stream.Collectors.joining;
 
 import java.util.Collection;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** The deployment descriptors of an application that has one bean for each port. */
 final class BeanDescriptors {
+
+    private static final String NO_SPARE_INSTANCES = "<bean-pool><steady-pool-size>0</steady-pool-size></bean-pool>";
 
     private BeanDescriptors() { }
 
@@ -43,12 +46,21 @@ final class BeanDescriptors {
     }
 
     static String glassFish(Collection<String> ports) {
-        return ports.stream().map("""
+        return glassFish(ports, Set.of());
+    }
+
+    /**
+     * @param oneInstance the ports whose messages must all reach the same instance. By default, GlassFish adds eight in
+     *                    the background when a delivery takes the last, and the newest can get the next message.
+     */
+    static String glassFish(Collection<String> ports, Collection<String> oneInstance) {
+        return ports.stream().map(port -> """
                 <ejb>
-                  <ejb-name>%s</ejb-name>
+                  <ejb-name>%s</ejb-name>%s
                   <mdb-resource-adapter><resource-adapter-mid>backstop</resource-adapter-mid></mdb-resource-adapter>
-                </ejb>"""::formatted).collect(joining("", "<glassfish-ejb-jar><enterprise-beans>",
-                "</enterprise-beans></glassfish-ejb-jar>"));
+                </ejb>""".formatted(port, oneInstance.contains(port) ? NO_SPARE_INSTANCES : ""))
+                .collect(joining("", "<glassfish-ejb-jar><enterprise-beans>",
+                        "</enterprise-beans></glassfish-ejb-jar>"));
     }
 
     static String persistence(String dataSource) {

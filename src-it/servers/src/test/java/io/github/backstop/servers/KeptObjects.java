@@ -37,6 +37,7 @@ record KeptObjects(ClientQueues queues, int httpPort) {
 
         Recorder recorder = queues.recorder().start();
         assertThat(ask(OWN, "send", 100)).containsOnly("sent");
+        assertThat(ask(OWN, "instances", 1)).as("another instance would open the queue too").containsExactly("1");
         assertThat(recorder.calls(Verb.MQOPEN, KeptObjectsBean.SENT)).as("each could bind a cluster queue anew")
                 .hasSize(1);
         assertThat(ask(OWN, "subscribe", 1)).containsExactly("published");

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.servers.sequences;
 
+import jakarta.annotation.PostConstruct;
 import jakarta.annotation.Resource;
 import jakarta.ejb.EJBException;
 import jakarta.ejb.MessageDrivenContext;
@@ -16,6 +17,7 @@ import jakarta.jms.QueueBrowser;
 import jakarta.jms.Session;
 import jakarta.transaction.UserTransaction;
 import java.util.Enumeration;
+import java.util.concurrent.atomic.AtomicInteger;
 import javax.naming.InitialContext;
 import javax.naming.NamingException;
 
@@ -29,6 +31,8 @@ public class KeptObjectsBean implements MessageListener {
     public static final String EXCLUSIVE = "KEPT.EXCLUSIVE";
     public static final String ANSWERS = "KEPT.ANSWERS";
 
+    private static final AtomicInteger INSTANCES = new AtomicInteger();
+
     @Resource
     private MessageDrivenContext container;
     private Connection connection;
@@ -36,6 +40,11 @@ public class KeptObjectsBean implements MessageListener {
     private MessageProducer producer;
     private MessageConsumer consumer;
     private int dropped;
+
+    @PostConstruct
+    void count() {
+        INSTANCES.incrementAndGet();
+    }
 
     static void leaveOpen() throws NamingException {
         JMSContext reading = Pool.UNSHARED.kept().createContext();
@@ -64,6 +73,7 @@ public class KeptObjectsBean implements MessageListener {
     private String answer(String command) throws Exception {
         return switch (command) {
             case "open" -> "open";
+            case "instances" -> INSTANCES.toString();
             case "send" -> send();
             case "receive" -> receive();
             case "drop" -> drop(LEFT);
