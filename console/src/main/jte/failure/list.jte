@@ -1,13 +1,21 @@
 <%-- SPDX-License-Identifier: Apache-2.0 --%>
 @import io.github.backstop.console.failures.FailedMessage
+@import io.github.backstop.console.failures.SearchHit
 @import io.github.backstop.console.pages.failure.FailuresServlet
 @import io.github.backstop.console.pages.html.Format
 @import io.github.backstop.console.privacy.Originals
 @param FailuresServlet.Listing listing
 !{boolean operator = listing.visit().operator();}
 !{boolean ofAllPorts = listing.visit().get("port").isEmpty();}
+!{boolean ofAllQueues = listing.criteria().coversAllQueues();}
 <%-- After Back, a browser would restore the ticks by their position, and so on other messages. --%>
 <form action="confirm" class="card selectable" autocomplete="off">
+  @if(ofAllQueues)
+    <div class="heading">
+      <h2>${Format.count(listing.page().total(), "message")} on backout and dead-letter queues</h2>
+      <span class="quiet">Each stays until you resend, move or delete it.</span>
+    </div>
+  @endif
   <div class="heading">
     @template.failure.pager(listing.criteria().link(), listing.page())
     @if(operator)
@@ -20,7 +28,7 @@
       </p>
       @if(listing.isComplete())
         <p class="buttons without-selection">
-          @template.failure.actions(listing.visit(), listing.criteria().confirmation(), " all")
+          @template.failure.actions(listing.visit(), listing.criteria().confirmation(), listing.others().isEmpty() ? " all" : " all failed")
         </p>
       @endif
     @endif
@@ -31,7 +39,7 @@
         @if(operator)<td class="select"><input type="checkbox" id="select-all" aria-label="Select this page"></td>@endif
         <th>Message</th><th>Correlation id</th><th>Failed</th><th>Cause</th>
         @if(ofAllPorts)<th>Port</th>@endif<th>Origin</th>
-        <th class="extra">Now on</th><th class="number">Size</th>
+        <th class="${ofAllQueues ? null : "extra"}">Now on</th><th class="number">Size</th>
       </tr>
     </thead>
     <tbody>
@@ -48,7 +56,14 @@
           <td class="tight" data-label="Port"><bdi class="clip">${Format.or(message.port(), "Unknown")}</bdi></td>
         @endif
         <td class="tight" data-label="From"><bdi class="clip">${Format.or(message.origin(), "Unknown")}</bdi></td>
-        <td class="tight quiet extra"><span class="clip">${message.queue()}</span></td>
+        @if(ofAllQueues)
+          <td class="tight" data-label="Now on">
+            <span class="clip">${message.queue()}</span>
+            <span class="quiet">${Format.label(SearchHit.of(message).state().name())}</span>
+          </td>
+        @else
+          <td class="tight quiet extra"><span class="clip">${message.queue()}</span></td>
+        @endif
         <td class="number quiet">${Format.size(message.length())}</td>
       </tr>
     @endfor

@@ -19,15 +19,22 @@
   @template.failure.search(visit, listing.criteria())
   <div id="live" data-part="${listing.isGrowing() ? visit.link().href() : null}">
     @if(listing.page().search().isPresent())@template.failure.progress(listing.page().search().get())@endif
-    @template.failure.retrying(listing.retrying())
+    @template.failure.others(listing.others(), listing.unread())
     <div id="list" data-key="list">
       @template.part.indexing(listing.page().freshness())
       @template.part.freshness(listing.page().freshness())
       @if(listing.page().total() == 0)
-        !{String other = listing.retrying().matches().isEmpty() ? "" : "other ";}
-        <p class="card empty">No ${other}${listing.isComplete() ? "messages match" : "matches so far"}.<br>
-          This list covers backout and dead-letter queues.
-          A search for a text or an id alone also covers retrying messages.
+        !{String other = listing.others().isEmpty() ? "" : "other ";}
+        !{String none = listing.hasReadAll() ? "messages match" : "matches in what could be read";}
+        <p class="card empty">No ${other}${listing.isComplete() ? none : "matches so far"}.<br>
+          @if(listing.criteria().coversAllQueues())
+            This search covers the input, backout, dead-letter and trash queues. A processed message is on none of them.
+          @elseif(listing.criteria().widened().isPresent())
+            This list covers backout and dead-letter queues.
+            <a href="${listing.criteria().widened().get().href()}">Search the input and trash queues too</a>.
+          @else
+            This list covers backout and dead-letter queues. A search for a text alone also covers input and trash queues.
+          @endif
           Resent and deleted messages are in the <a href="history?kind=ACTION">audit</a>.</p>
       @else
         @template.failure.list(listing)

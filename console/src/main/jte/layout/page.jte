@@ -22,9 +22,9 @@
       @if(visit.caller().sees(PortRoles.ALL))@template.part.tab(root + "check", "Check", section.equals("check"))@endif
     </nav>
     <span id="freshness"></span>
-    <form action="${root}messages" role="search" aria-label="All failed messages" class="wide-only">
-      <input id="find" type="search" name="text" aria-label="Search failed messages"
-             placeholder="Search failed messages">
+    <form action="${root}messages" role="search" aria-label="All queues" class="wide-only">
+      <input id="find" type="search" name="text" aria-label="Search all queues"
+             placeholder="Search all queues">
     </form>
     <form method="post" action="${root}logout">
       <input type="hidden" name="token" value="${visit.token()}">

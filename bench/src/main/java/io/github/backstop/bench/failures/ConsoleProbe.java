@@ -16,6 +16,7 @@ import io.github.backstop.console.failures.Requester;
 import io.github.backstop.console.failures.Selection;
 import io.github.backstop.console.failures.service.FailureServices;
 import io.github.backstop.fleet.internal.journal.Journal;
+import io.github.backstop.fleet.internal.member.Fleet;
 import io.github.backstop.fleet.internal.queues.Action;
 import io.github.backstop.port.event.JournalRecorder;
 import io.github.backstop.port.policy.FailedDelivery;
@@ -42,7 +43,7 @@ import java.util.function.BooleanSupplier;
  * input with one figure. Arguments: the queue manager's TCP port, the number of messages and a directory.
  */
 public final class ConsoleProbe {
-    private static final Requester OPERATOR = new Requester("bench", true);
+    static final Requester OPERATOR = new Requester("bench", true);
     private static final int CAUSES = 3;
     private static final int BATCH = 500;
     private static final int PAGE = 50;
@@ -53,31 +54,50 @@ public final class ConsoleProbe {
     private final int count;
     private final FailureServices services;
     private final FailedMessages messages;
+    private final SearchProbe allQueues;
     private int searches;
 
-    private ConsoleProbe(int count, Journal journal, Path directory) {
+    private ConsoleProbe(int tcpPort, int count, Journal journal, Path directory)
+            throws MQException, IOException, ResourceException {
         this.count = count;
         // The clock stands still unless a figure moves it, so each figure either checks the queues or does not.
         services = new FailureServices(ManagementFactory.getPlatformMBeanServer(), journal, directory,
                 () -> start.plusSeconds(secondsAhead.get()));
         messages = services.messages();
+        allQueues = new SearchProbe(messages, new Fleet(ManagementFactory.getPlatformMBeanServer(), journal.database()),
+                tcpPort, count);
     }
 
     public static void main(String[] arguments) throws IOException, MQException, ResourceException {
         int count = Integer.parseInt(arguments[1]);
         Path directory = Path.of(arguments[2]);
-        BackstopActivationSpec spec = new BackstopActivationSpec();
-        spec.setHostName("127.0.0.1");
-        spec.setPort(arguments[0]);
-        spec.setQueueName("IN" + count);
+        int tcpPort = Integer.parseInt(arguments[0]);
+        BackstopActivationSpec spec = spec(tcpPort, "IN" + count);
         try (Journal journal = Journal.inDirectory(directory, ManagementFactory.getPlatformMBeanServer());
                 Inflow unused = Inflow.behindPort(spec, message -> { }, true)) {
             fill(spec, count, journal);
-            ConsoleProbe probe = new ConsoleProbe(count, journal, directory);
+            ConsoleProbe probe = new ConsoleProbe(tcpPort, count, journal, directory);
             new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8)).lines()
                     .forEach(line -> System.out.println(probe.measure(Figure.valueOf(line))));
             probe.services.close();
+            probe.allQueues.close();
         }
+    }
+
+    static BackstopActivationSpec spec(int tcpPort, String queue) {
+        BackstopActivationSpec spec = new BackstopActivationSpec();
+        spec.setHostName("127.0.0.1");
+        spec.setPort(String.valueOf(tcpPort));
+        spec.setQueueName(queue);
+        return spec;
+    }
+
+    static MQMessage order(int number, int padding) throws IOException {
+        MQMessage message = new MQMessage();
+        message.format = CMQC.MQFMT_STRING;
+        message.persistence = CMQC.MQPER_PERSISTENT;
+        message.writeString("{\"note\":\"" + "x".repeat(padding) + "\",\"order\":\"ORD-" + number + "\"}");
+        return message;
     }
 
     private static void fill(BackstopActivationSpec spec, int count, Journal journal) throws MQException, IOException {
@@ -86,10 +106,7 @@ public final class ConsoleProbe {
         MQQueue queue = connection.accessQueue("BOQ" + count, CMQC.MQOO_OUTPUT);
         JournalRecorder recorder = new JournalRecorder(ManagementFactory::getPlatformMBeanServer);
         for (int i = 0; i < count; i++) {
-            MQMessage message = new MQMessage();
-            message.format = CMQC.MQFMT_STRING;
-            message.persistence = CMQC.MQPER_PERSISTENT;
-            message.writeString("{\"note\":\"" + "x".repeat(6000) + "\",\"order\":\"ORD-" + i + "\"}");
+            MQMessage message = order(i, 6000);
             queue.put(message);
             FailureCause cause = new FailureCause("shop.Problem" + i % CAUSES, "could not book",
                     "shop.OrderBean.onMessage(OrderBean.java:3)");
@@ -113,6 +130,10 @@ public final class ConsoleProbe {
                 firstPage();
             });
             case SEARCH -> millis(this::search);
+            case SEARCH_ALL -> millis(allQueues::searchAll);
+            case FIRST_ANSWER -> millis(allQueues::firstAnswer);
+            case TRIPS_ALONE -> allQueues.roundTrips(false);
+            case TRIPS_BESIDE_SEARCH -> allQueues.roundTrips(true);
             case RESEND -> millis(this::resend);
             case HEAP -> {
                 System.gc();
@@ -155,7 +176,7 @@ public final class ConsoleProbe {
         return (System.nanoTime() - begin) / 1e6;
     }
 
-    private static void until(BooleanSupplier condition) {
+    static void until(BooleanSupplier condition) {
         Instant deadline = Instant.now().plus(Duration.ofMinutes(10));
         while (!condition.getAsBoolean()) {
             if (Instant.now().isAfter(deadline)) {
@@ -165,7 +186,7 @@ public final class ConsoleProbe {
         }
     }
 
-    private static void expect(long expected, long actual) {
+    static void expect(long expected, long actual) {
         if (expected != actual) {
             throw new IllegalStateException("expected " + expected + ", but got " + actual);
         }

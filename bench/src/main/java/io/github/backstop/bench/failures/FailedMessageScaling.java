@@ -26,6 +26,9 @@ public final class FailedMessageScaling implements Benchmark {
     private static final String HEAP = "128m";
     private static final int ALLOWED_RATIO = 2;
     private static final int ALLOWED_FOR_TENFOLD = 12;
+    /** A page waits up to two seconds for the index, and then 300 ms for the search. */
+    private static final int PAGE_WAIT_MILLIS = 2300;
+    private static final double ALLOWED_TRIPS_RATIO = 1.05;
 
     private record Probe(int size, Process process, PrintStream requests, BufferedReader answers) {
         double measure(Figure figure) throws IOException {
@@ -45,8 +48,12 @@ public final class FailedMessageScaling implements Benchmark {
         List<Probe> probes = new ArrayList<>();
         try (EmbeddedQueueManager queueManager = EmbeddedQueueManager.named("QM1").start()) {
             for (int size : sizes) {
-                queueManager.mqsc("DEFINE QLOCAL(IN#) BOTHRESH(2) BOQNAME(BOQ#)\nDEFINE QLOCAL(BOQ#) MAXDEPTH(#)"
-                        .replace("#", String.valueOf(size)));
+                queueManager.mqsc("""
+                        DEFINE QLOCAL(IN#) BOTHRESH(2) BOQNAME(BOQ#)
+                        DEFINE QLOCAL(BOQ#) MAXDEPTH(#)
+                        DEFINE QLOCAL(DEEP#) MAXDEPTH(#)
+                        DEFINE QLOCAL(BESIDE#)
+                        """.replace("#", String.valueOf(size)));
                 Probe probe = start(queueManager.port(), size, scratch, setting.logs());
                 probes.add(probe);
                 probe.measure(Figure.HEAP); // answered once its queue is full
@@ -80,9 +87,11 @@ public final class FailedMessageScaling implements Benchmark {
 
     private static Section measure(List<Probe> probes, Setting setting) throws IOException {
         Section section = new Section("11. Failed messages").say("The console's services without HTTP. Each size has "
-                + "a JVM with -Xmx" + HEAP + ", a port and an H2 journal. Messages have 6 KB and one of three causes.");
+                + "a JVM with -Xmx" + HEAP + ", three ports and an H2 journal. Failed messages have 6 KB and one of "
+                + "three causes. As many messages of 1 KB wait on the input queue of a stopped port.");
         Table table = new Table(Stream.concat(Stream.of("messages"), probes.stream()
                 .map(probe -> String.valueOf(probe.size()))).toArray(String[]::new));
+        List<Double> tripsAlone = List.of();
         for (Figure figure : Figure.values()) {
             List<List<Double>> values = rounds(figure, probes, setting);
             table.row(Stream.concat(Stream.of(figure.title), values.stream().map(Sample::of).map(Sample::toString))
@@ -91,9 +100,16 @@ public final class FailedMessageScaling implements Benchmark {
             if (Set.of(Figure.OVERVIEW, Figure.GROUPS, Figure.PAGE, Figure.CHECKED_PAGE).contains(figure)) {
                 section.reach(Reach.atMost(ALLOWED_RATIO, name + ": time at 100 times the failed messages",
                         Sample.paired(values.get(2), values.get(0), (large, small) -> large / small), true));
-            } else if (figure == Figure.SEARCH) {
+            } else if (figure == Figure.SEARCH || figure == Figure.SEARCH_ALL) {
                 section.reach(Reach.atMost(ALLOWED_FOR_TENFOLD, name + ": time at 10 times the failed messages",
                         Sample.paired(values.get(2), values.get(1), (large, small) -> large / small), true));
+            } else if (figure == Figure.FIRST_ANSWER) {
+                section.reach(Reach.atMost(PAGE_WAIT_MILLIS, figure.title, Sample.of(values.get(2)), true));
+            } else if (figure == Figure.TRIPS_ALONE) {
+                tripsAlone = values.get(2);
+            } else if (figure == Figure.TRIPS_BESIDE_SEARCH) {
+                section.reach(Reach.atMost(ALLOWED_TRIPS_RATIO, name + ": against those without it",
+                        Sample.paired(values.get(2), tripsAlone, (beside, alone) -> beside / alone), true));
             }
         }
         return section.table(table);

@@ -9,6 +9,10 @@ enum Figure {
     PAGE("first page, us", 6, 7),
     CHECKED_PAGE("first page with a check of the queue, ms", 50, 50),
     SEARCH("body search, ms", 1, 1),
+    SEARCH_ALL("search of all queues, ms", 1, 1),
+    FIRST_ANSWER("first answer of a search of the deep input queue, ms", 1, 3),
+    TRIPS_ALONE("a port's round trips without a search, per message", 1, 3),
+    TRIPS_BESIDE_SEARCH("a port's round trips beside that search, per message", 1, 3),
     HEAP("heap after a collection, MB", 0, 1),
     RESEND("resending up to 3,000, ms", 0, 1);
 

@@ -54,7 +54,7 @@ public class ApiPortFilter implements ContainerRequestFilter {
                     guard.job(uri.getPathParameters().getFirst("id"));
             case "listHistory" -> guard.history(first(uri, "port"), first(uri, "job"));
             case "startPorts", "stopPorts", "retirePort", "listFailureGroups", "listFailedMessages",
-                    "listWaitingMessages", "retryWaiting", "moveWaiting", "applySettings" ->
+                    "listWaitingMessages", "retryWaiting", "moveWaiting", "applySettings", "searchQueues" ->
                     PortGuard.named(query(uri, "port"));
             case "getFailedMessage", "downloadBody", "exportFailedMessages", "editAndResend", "startResend",
                     "startDelete" -> guard.selection(query(uri, "id"), query(uri, "port"));

@@ -48,7 +48,8 @@ public class ConsoleApi extends Application {
                 DeadLetterResource.class, QueueWorkResource.class, FailedMessageResource.class, JobResource.class,
                 JournalResource.class, RequestNormalizer.class, ParameterCheck.class, ValueConverters.class,
                 AnswerWriter.class, ErrorMapper.class, OutageResource.class, WaitingResource.class,
-                FleetResource.class, CheckResource.class, WebhookResource.class, ApiPortFilter.class);
+                FleetResource.class, CheckResource.class, WebhookResource.class, SearchResource.class,
+                ApiPortFilter.class);
     }
 
     @Override

@@ -12,6 +12,7 @@ import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
 /** Conditions that a failed message must all meet. */
 public class QueryParameters {
     static final String SCOPE = "fleet also covers the ports that only other servers have. Default: server.";
+    static final String TEXT = "Text in an id, a property, the exception or, for operators, the body.";
 
     @QueryParam("port")
     private String port;
@@ -42,7 +43,7 @@ public class QueryParameters {
     @Parameter(description = "Text in the body, in any case. For operators only.")
     @QueryParam("body")
     private String body;
-    @Parameter(description = "Text in an id, a property, the exception or, for operators, the body.")
+    @Parameter(description = TEXT)
     @QueryParam("text")
     private String text;
     @Parameter(description = SCOPE)

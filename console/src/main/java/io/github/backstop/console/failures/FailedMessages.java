@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.console.failures;
 
+import io.github.backstop.fleet.internal.member.Fleet;
 import io.github.backstop.port.internal.cause.Variant;
 import java.util.List;
 import java.util.function.Predicate;
@@ -41,6 +42,14 @@ public interface FailedMessages {
      * @param cursor empty for the first page, else a page's {@code next} or {@code previous}
      */
     MessagePage page(MessageQuery query, String cursor, int size, Requester requester);
+
+    /**
+     * Looks for a text on the input, backout, dead-letter and trash queues. Repeat the call while the search is
+     * running. Once a call has returned the whole result, the next one without a cursor searches again.
+     *
+     * @param port empty for the ports of all servers
+     */
+    SearchResult search(Fleet fleet, String port, String text, String cursor, int size, Requester requester);
 
     /** Returns all messages that these ids could mean. Throws NoSuchElementException if there is none. */
     Stream<FailedMessage> find(List<String> ids);

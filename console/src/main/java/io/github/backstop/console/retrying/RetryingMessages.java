@@ -8,64 +8,22 @@ import io.github.backstop.fleet.internal.member.FleetPort;
 import io.github.backstop.fleet.internal.member.FleetView;
 import io.github.backstop.fleet.internal.member.ServerPort;
 import io.github.backstop.fleet.internal.ports.Ports;
-import io.github.backstop.fleet.internal.ports.WaitingMessage;
 import io.github.backstop.port.internal.log.Counted;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.Optional;
 import java.util.function.BiConsumer;
-import java.util.stream.Stream;
 
 /** The messages that wait for a retry, on all servers. Each server has its own list, and they overlap. */
 public record RetryingMessages(Fleet fleet) {
-
-    public record Match(FleetPort port, WaitingMessage message) { }
-
-    /**
-     * @param gaps    a sentence for each server or queue that could not be searched
-     * @param running whether more may be found
-     */
-    public record Found(List<Match> matches, List<String> gaps, boolean running) {
-
-        public static final int MAX_MATCHES = 100;
-        public static final Found NOTHING = new Found(List.of(), List.of(), false);
-
-        /** Keeps each match once, in the order of their moves. */
-        public Found {
-            Map<List<String>, Match> distinct = new LinkedHashMap<>();
-            matches.stream().sorted(Comparator.comparing(match -> Instant.parse(match.message().movesAt())))
-                    .forEach(one -> distinct.putIfAbsent(List.of(one.port().name(), one.message().messageId()), one));
-            matches = distinct.values().stream().limit(MAX_MATCHES).toList();
-            gaps = gaps.stream().distinct().toList();
-        }
-
-        public Found and(Found other) {
-            return new Found(Stream.concat(matches.stream(), other.matches.stream()).toList(),
-                    Stream.concat(gaps.stream(), other.gaps.stream()).toList(), running || other.running);
-        }
-    }
 
     /** Returns the ports that have some, or only the named one. */
     public List<FleetPort> ports(String name) {
         FleetView view = name.isEmpty() ? fleet.view() : fleet.view(new Ports(fleet.mbeans()).named(List.of(name)));
         return view.ports().stream()
                 .filter(port -> port.figures().retrying() > 0 && (name.isEmpty() || port.name().equals(name))).toList();
-    }
-
-    /** Searches ids and exceptions. See {@link Ports#findWaiting}. */
-    public Found find(String portName, String text, boolean inCause) {
-        List<Match> matches = new ArrayList<>();
-        List<String> gaps = new ArrayList<>();
-        for (FleetPort port : ports(portName)) {
-            gaps.addAll(onEach(port.name(), (server, ports) -> ports.findWaiting(port.name(), "", text, inCause)
-                    .forEach(message -> matches.add(new Match(port, message)))));
-        }
-        return new Found(matches, gaps, false);
     }
 
     /**
@@ -109,7 +67,7 @@ public record RetryingMessages(Fleet fleet) {
     }
 
     /** Returns a sentence for each server that may have such messages, and was left out. */
-    List<String> onEach(String port, BiConsumer<String, Ports> action) {
+    public List<String> onEach(String port, BiConsumer<String, Ports> action) {
         List<String> gaps = new ArrayList<>();
         for (ServerPort one : fleet.servers(port)) {
             try {

@@ -33,6 +33,7 @@ record Route(String name, String method, String template) {
         return switch (name) {
             case "startPorts", "stopPorts", "retirePort", "applySettings" -> http.parameter("port", "orders");
             case "listWaitingMessages" -> http.parameter("port", "orders");
+            case "searchQueues" -> http.parameter("port", "orders").parameter("text", "4711");
             case "retryWaiting", "moveWaiting" -> http.parameter("port", "orders").parameter("id", "ID:4711");
             case "startResend", "exportFailedMessages" -> http.parameter("group", "g1");
             case "startMove" -> http.parameter("group", "g1").parameter("target", "PARKED");

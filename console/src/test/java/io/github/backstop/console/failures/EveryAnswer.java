@@ -57,7 +57,7 @@ final class EveryAnswer {
         this.console = console;
         Ports ports = new Ports(console.fleet.mbeans());
         services = List.of(ports, console.fleet, console.journal, console.failures.messages(),
-                console.failures.contents(), console.failures.jobs(), console.failures.retryingSearches(),
+                console.failures.contents(), console.failures.jobs(),
                 new DeadLetters(console.fleet.mbeans()), new Explanations(console.fleet.mbeans()),
                 new PortRows(ports, new PortActivity(), console.failures.messages(), console.fleet));
         for (Class<?> type : servletClasses()) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.github.backstop.console.failures.EveryAnswer.Answer;
+import io.github.backstop.console.security.Caller;
 import io.github.backstop.console.testing.FakePort;
 import io.github.backstop.console.testing.Http;
 import io.github.backstop.console.testing.PrivacyRules;
@@ -266,7 +267,7 @@ class PlantedTextTest extends Incident {
         String job = console.failures.jobs().start(new JobRequest(Action.RESEND, EVERYTHING, "", 0, 0, true, true),
                 OPERATOR).id();
         List<Map<String, String>> subjects = new ArrayList<>(List.of(Map.of(), Map.of("id", job),
-                Map.of("id", edit), Map.of("split", "true", "all", "true")));
+                Map.of("id", edit), Map.of("split", "true", "all", "true"), Map.of("text", "Refusal")));
         for (String queue : ports.keySet()) {
             String port = "LP." + queue;
             subjects.add(Map.of("port", port, "name", port));
@@ -299,10 +300,18 @@ class PlantedTextTest extends Incident {
         String waiting = "GET /waiting-messages?port=LP.ORDERED&text=" + PLANTED;
         assertThat(console.send(waiting)).contains(first("ORDERED"));
         assertThat(console.send(waiting, Http.VIEWER)).startsWith("200").doesNotContain("ID:");
+        assertThat(searched(PLANTED, Http.OPERATOR)).contains("STOPPING_PORT", "RETRYING", "WAITING", "IN_TRASH");
+        assertThat(searched(PLANTED, Http.VIEWER)).doesNotContain("ID:");
+        assertThat(searched("Refusal", Http.VIEWER)).contains("STOPPING_PORT", "RETRYING").doesNotContain(PLANTED);
         await().untilAsserted(() -> assertThat(application.askPage("/messages?text=" + PLANTED)).satisfies(answer -> {
             assertThat(answer.toOperator()).contains("ID%3A");
             assertThat(answer.toViewer()).doesNotContain("ID%3A");
         }));
+    }
+
+    private String searched(String text, Caller caller) {
+        return await().until(() -> console.send("GET /search?text=" + text, caller),
+                answer -> answer.contains("\"DONE\""));
     }
 
     private static String actuator(ListenerPortMXBean port) {

@@ -131,7 +131,7 @@ class RetryingGroupsTest extends Incident {
         rules.set("mask card-numbers");
         retrying("ORD-4711 card 4111111111111111", "ORD-4712");
 
-        assertThat(search("ord-4711", Http.OPERATOR)).contains("1 retrying message matches",
+        assertThat(search("ord-4711", Http.OPERATOR)).contains("1 message on input", "Retrying",
                 port.getWaitingMessages().get(0).getMessageId());
         assertThat(List.of(search("ord-4711", Http.VIEWER), search("4111111111111111", Http.OPERATOR)))
                 .allMatch(page -> page.contains("No messages match"));
@@ -142,6 +142,7 @@ class RetryingGroupsTest extends Incident {
         rules.set("hide port LP.ORDERS");
         retrying("ORD-4711");
 
-        assertThat(search("ORD-4711", Http.OPERATOR)).contains("No messages match");
+        assertThat(search("ORD-4711", Http.OPERATOR))
+                .contains("No matches in what could be read", "The privacy file hides LP.ORDERS");
     }
 }

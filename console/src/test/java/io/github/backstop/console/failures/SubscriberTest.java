@@ -10,7 +10,6 @@ import com.ibm.mq.constants.CMQC;
 import io.github.backstop.console.pages.failure.MessagePages;
 import io.github.backstop.console.pages.failure.TargetNames;
 import io.github.backstop.console.pages.port.PortRow;
-import io.github.backstop.console.retrying.ContentSearches;
 import io.github.backstop.console.testing.Http;
 import io.github.backstop.fleet.internal.queues.PortDirectory;
 import io.github.backstop.port.internal.status.Condition;
@@ -237,7 +236,8 @@ class SubscriberTest extends WatchedOrders {
         publish("the krona rises");
         awaitCondition(Condition.RETRYING);
 
-        assertThat(new ContentSearches(Runnable::run).find(console.fleet, PORT, "krona", true).matches()).hasSize(1);
+        assertThat(ScatteredOrder.search(console, PORT, "krona", Incident.OPERATOR).others())
+                .extracting(SearchHit::state).containsExactly(SearchHit.Whereabouts.RETRYING);
     }
 
     @Test

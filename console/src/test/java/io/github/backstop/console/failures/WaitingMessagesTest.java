@@ -108,7 +108,7 @@ class WaitingMessagesTest extends Incident {
                     "Retry all java.lang.IllegalStateException", "port/message?name=LP.ORDERS&amp;id=ID%3A");
             assertThat(MessagePages.of(console, Http.get("/failures", null).as(Http.VIEWER))).contains("4 messages of");
             assertThat(MessagePages.search(console, "ord-2", Http.OPERATOR))
-                    .contains("1 retrying message matches", ids.get(1)).doesNotContain("<b>hopeless");
+                    .contains("1 message on input", "Retrying", ids.get(1)).doesNotContain("<b>hopeless");
             assertThat(console.send("GET /waiting-messages" + prices)).contains("ORD-2").doesNotContain("ORD-3");
         });
         assertThat(console.send("POST /move-waiting" + prices + "&id=" + ids.get(0))).startsWith("400");

@@ -47,17 +47,30 @@ final class Fleet {
     /** The slow parts start side by side. */
     void start() throws Exception {
         keycloak = keep(new Keycloak(directory));
-        browser = keep(Browser.open(directory.resolve("browser")));
-        browser.acceptAnyCertificate();
         proxy = keep(new HaProxy(directory, httpPorts.get("one"), httpPorts.get("two"), false));
+        launchServers(List.of("PAYMENTS", "STOCK"), SERVERS, "");
+        browser.acceptAnyCertificate();
+        keycloak.createRealm(proxy.console());
+        proxy.awaitStart();
+        awaitServers();
+    }
+
+    /** Starts neither the proxy nor Keycloak. The server "two" gets no application. */
+    void startWithPortsOnOne(List<String> queues, String mqsc) throws Exception {
+        launchServers(queues, List.of("one"), mqsc);
+        awaitServers();
+    }
+
+    private void launchServers(List<String> queues, List<String> withPorts, String mqsc) throws Exception {
+        browser = keep(Browser.open(directory.resolve("browser")));
         database = keep(DatabaseProduct.POSTGRESQL.create());
         queueManager = keep(EmbeddedQueueManager.named("QM1").mqsc("""
                 DEFINE QLOCAL(PAYMENTS.BOQ)
                 DEFINE QLOCAL(PAYMENTS) BOTHRESH(1) BOQNAME(PAYMENTS.BOQ)
                 DEFINE QLOCAL(STOCK.BOQ)
                 DEFINE QLOCAL(STOCK) BOTHRESH(1) BOQNAME(STOCK.BOQ)
-                """).start());
-        Path application = ShopApplication.write(directory, List.of("PAYMENTS", "STOCK"));
+                """ + mqsc).start());
+        Path application = ShopApplication.write(directory, queues);
         try (FileSystem ear = FileSystems.newFileSystem(Installation.ARCHIVES.resolve("backstop-no-rar.ear"))) {
             Files.copy(ear.getPath("backstop-console.war"), directory.resolve("console.war")); // Micro deploys no EAR
         }
@@ -66,10 +79,11 @@ final class Fleet {
             Files.writeString(roles, Files.readString(roles).replace(">backstop-operator</group", ">mq-admins</group"));
         }
         for (String name : SERVERS) {
-            servers.put(name, keep(launch(name, application)));
+            servers.put(name, keep(launch(name, withPorts.contains(name) ? "deploy " + application : "")));
         }
-        keycloak.createRealm(proxy.console());
-        proxy.awaitStart();
+    }
+
+    private void awaitServers() throws IOException {
         for (Program server : servers.values()) {
             server.awaitReady("ready in");
         }
@@ -101,7 +115,7 @@ final class Fleet {
         Files.writeString(directory.resolve("booked"), "");
     }
 
-    private Program launch(String name, Path application) throws IOException {
+    private Program launch(String name, String deployment) throws IOException {
         Path home = Files.createDirectory(directory.resolve(name));
         Files.writeString(home.resolve("password"), "AS_ADMIN_USERPASSWORD=" + Keycloak.SECRET);
         // --nocluster alone still starts Hazelcast
@@ -122,21 +136,24 @@ final class Fleet {
                 create-file-user --passwordfile password --groups payments %4$s
                 create-resource-adapter-config --property hostName=127.0.0.1:port=%5$d:queueManager=QM1 backstop
                 deploy %1$s/backstop.rar
-                deploy %6$s
+                %6$s
                 deploy --contextroot /backstop ../console.war
                 """.formatted(Installation.ARCHIVES, database.port(), LOCAL_OPERATOR, LOCAL_TEAM_MEMBER,
-                queueManager.port(), application));
-        String login = "-Dbackstop.login.";
-        return new Program(home.resolve("server.log"), Map.of(), Program.JDK.resolve("bin/java"),
+                queueManager.port(), deployment));
+        List<Object> words = new ArrayList<>(List.of(Program.JDK.resolve("bin/java"),
                 "-XX:TieredStopAtLevel=1", "-XX:MetaspaceSize=256m", "-Dh2.bindAddress=127.0.0.1",
                 "-Djava.io.tmpdir=" + home, "-Dbackstop.recovery.acceptLoss=true", // its queues have BOTHRESH(1)
-                "-Dbackstop.journal.dataSource=jdbc/journal", "-Dbackstop.journal.serverName=" + name,
-                login + "oidc.issuer=" + keycloak.issuer(), login + "oidc.clientId=backstop",
-                login + "oidc.clientSecretFile=../secret", login + "rolesFile=../roles", login + "recheckSeconds=3",
-                login + "trustedProxies=" + HaProxy.ADDRESS,
-                "-jar", Installation.ARCHIVES.resolve("payara-micro.jar"), "--nocluster", "--disablephonehome",
-                "--rootDir", home.resolve("root"), "--port", httpPorts.get(name), "--prebootcommandfile", "preboot",
-                "--postbootcommandfile", "postboot");
+                "-Dbackstop.journal.dataSource=jdbc/journal", "-Dbackstop.journal.serverName=" + name));
+        if (keycloak != null) {
+            String login = "-Dbackstop.login.";
+            words.addAll(List.of(login + "oidc.issuer=" + keycloak.issuer(), login + "oidc.clientId=backstop",
+                    login + "oidc.clientSecretFile=../secret", login + "rolesFile=../roles", login + "recheckSeconds=3",
+                    login + "trustedProxies=" + HaProxy.ADDRESS));
+        }
+        words.addAll(List.of("-jar", Installation.ARCHIVES.resolve("payara-micro.jar"), "--nocluster",
+                "--disablephonehome", "--rootDir", home.resolve("root"), "--port", httpPorts.get(name),
+                "--prebootcommandfile", "preboot", "--postbootcommandfile", "postboot"));
+        return new Program(home.resolve("server.log"), Map.of(), words.toArray());
     }
 
     private <T extends AutoCloseable> T keep(T part) {

@@ -21,9 +21,13 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("providers")
 class ArtemisListTest extends ArtemisSite {
     private void fill(int count, int size) throws JMSException {
+        fill(BACKOUT, count, size);
+    }
+
+    private void fill(String queue, int count, int size) throws JMSException {
         try (Connection connection = broker.factory().createConnection()) {
             Session session = connection.createSession(false, Session.AUTO_ACKNOWLEDGE);
-            MessageProducer producer = session.createProducer(session.createQueue(BACKOUT));
+            MessageProducer producer = session.createProducer(session.createQueue(queue));
             for (int i = 0; i < count; i++) {
                 producer.send(session.createTextMessage("order-" + i + ";" + "x".repeat(size)));
             }
@@ -37,6 +41,17 @@ class ArtemisListTest extends ArtemisSite {
 
         assertThat(deployStopped("ORDERS", FAILS).browseMessages("BACKOUT", 1000)).hasSize(200);
         assertThat(search("ORDERS", "order-199;")).hasSize(1);
+    }
+
+    @Test
+    void theInputQueueIsSearchedInTheSameWayAndKeepsItsMessages() throws Exception {
+        fill("ORDERS", 30, 10);
+        deployStopped("ORDERS", FAILS);
+
+        for (int search = 0; search < 2; search++) {
+            assertThat(scan("ORDERS", "ORDERS", new ContentFilter("", "", "order-29;", true))).hasSize(30)
+                    .filteredOn(ScannedMessage::matches).hasSize(1);
+        }
     }
 
     @Test

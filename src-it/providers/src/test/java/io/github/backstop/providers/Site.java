@@ -101,9 +101,13 @@ abstract class Site<B extends Broker> {
 
     /** Reads the backout queue as the console's index and its searches do. */
     static List<ScannedMessage> scan(String port, ContentFilter filter) {
+        return scan(port, BACKOUT, filter);
+    }
+
+    static List<ScannedMessage> scan(String port, String queue, ContentFilter filter) {
         try (QueueSession session = console(port)) {
-            session.seek(BACKOUT, "");
-            return Stream.generate(() -> session.scan(BACKOUT, filter)).takeWhile(batch -> !batch.isEmpty())
+            session.seek(queue, "");
+            return Stream.generate(() -> session.scan(queue, filter)).takeWhile(batch -> !batch.isEmpty())
                     .flatMap(List::stream).toList();
         }
     }

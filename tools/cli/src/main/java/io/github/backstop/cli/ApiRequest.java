@@ -35,9 +35,9 @@ record ApiRequest(String path, String form, boolean input, boolean streamed) {
                     + (wantsBytes(verb, parsed) ? "?binary=true" : ""), "", false, verb.writesFile());
         } else if (verb == Verb.PORTS && VerbOption.FLEET.value(parsed).isPresent()) {
             return new ApiRequest(Verb.FLEET.path() + "?missing=true", "", false, false);
-        } else if (verb == Verb.RETIRE || verb == Verb.APPLY) {
-            return new ApiRequest(verb.path() + query(verb.options(), parsed, "").add(repeated("port", operands)), "",
-                    false, false);
+        } else if (verb == Verb.RETIRE || verb == Verb.APPLY || verb == Verb.SEARCH) {
+            String operand = repeated(verb == Verb.SEARCH ? "text" : "port", operands);
+            return new ApiRequest(verb.path() + query(verb.options(), parsed, "").add(operand), "", false, false);
         } else if (verb == Verb.WAITING || verb == Verb.RETRY_WAITING || verb == Verb.MOVE_WAITING) {
             if (verb.changes() && VerbOption.CAUSE.value(parsed).isPresent() == (operands.size() > 1)) {
                 throw new UsageException(verb + " takes PORT ID, or PORT with --cause");

@@ -13,7 +13,7 @@ enum CommandGroup {
             "show events stop start-everywhere stop-everywhere apply servers fleet retire try-now dismiss-outage"),
     ONE_MESSAGE("Handle one message of a port", "messages message move skip delete resend"),
     WAITING("Handle retrying messages", "waiting retry-waiting move-waiting"),
-    SEARCH("Find failed messages", "failed-messages failed-message download export-failed search-cancel"),
+    SEARCH("Find messages", "search failed-messages failed-message download export-failed search-cancel"),
     BULK("Move, edit or delete failed messages",
             "move-failed delete-failed edit-resend jobs job job-cancel job-resume job-undo job-original"),
     DEAD_LETTERS("Handle dead letters and queues",

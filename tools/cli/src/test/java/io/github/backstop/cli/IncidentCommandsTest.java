@@ -104,6 +104,7 @@ class IncidentCommandsTest {
         "job j1 --wait, /api/jobs/j1, incomplete, REFUSED", "job-undo j0, /api/jobs/j1, incomplete, REFUSED",
         "job-resume j1, /api/jobs/j1, incomplete, REFUSED", "job-undo j0, /api/jobs/j1, done, DONE",
         "redrive-all P, /api/ports/P/redrive, incomplete, REFUSED",
+        "search x --port P, /api/search?port=P&text=x, done, DONE", "search x, /api/search?text=x, incomplete, REFUSED",
         "failed-messages --text x, /api/failed-messages?text=x, incomplete, REFUSED"})
     void waitsAndExitsWithTheOutcome(String command, String polled, String outcome, ExitCode code) {
         replies.addAll(List.of(new Reply(200, "running", "1"), new Reply(200, "running", "2"),

@@ -4,6 +4,7 @@ package io.github.backstop.console.api.http;
 import io.github.backstop.console.api.model.JobList;
 import io.github.backstop.console.api.model.JournalPage;
 import io.github.backstop.console.api.model.RedriveStatus;
+import io.github.backstop.console.api.model.SearchAnswer;
 import io.github.backstop.console.api.model.Waiting;
 import io.github.backstop.console.check.CheckReport;
 import io.github.backstop.console.failures.FailureGroups;
@@ -11,6 +12,7 @@ import io.github.backstop.console.failures.Freshness;
 import io.github.backstop.console.failures.JobState;
 import io.github.backstop.console.failures.JobStatus;
 import io.github.backstop.console.failures.MessagePage;
+import io.github.backstop.console.failures.SearchHit;
 import io.github.backstop.console.failures.SearchProgress;
 import io.github.backstop.console.pages.html.ConsoleVersion;
 import io.github.backstop.console.pages.html.Format;
@@ -20,6 +22,7 @@ import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.core.MultivaluedMap;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
 
@@ -83,6 +86,8 @@ public final class ProgressHeaders {
             headers.add(CHECK, report.passed() ? "passed" : "failed");
         } else if (answer instanceof MessagePage page) {
             addPage(page, headers);
+        } else if (answer instanceof SearchAnswer found) {
+            addSearch(found, headers);
         } else if (answer instanceof JobList list && !list.problem().isEmpty()) {
             headers.add(NOTICE, notice("The list is incomplete: it has only this server's latest jobs. %s",
                     list.problem()));
@@ -109,12 +114,44 @@ public final class ProgressHeaders {
                     page.next().isEmpty() ? "" : " Next page: --cursor=" + page.next()));
         }
         warn(page.freshness(), headers);
+        if (state != JobState.RUNNING && page.total() == 0) {
+            headers.add(NOTICE, notice("This covers only backout and dead-letter queues. To search the input and "
+                    + "trash queues too, use: backstop search TEXT"));
+        }
+    }
+
+    /** Without a hit, only a search that has read everything has answered the question. */
+    private static void addSearch(SearchAnswer found, MultivaluedMap<String, Object> headers) {
+        SearchProgress search = found.search();
+        headers.add(OUTCOME, outcome(search.state().name(), !found.hits().isEmpty() || found.unread().isEmpty()));
+        if (search.state() != JobState.DONE) {
+            headers.add(NOTICE, notice("Search %s is %s: read %,d of %s, with %s.", search.id(), search.state(),
+                    search.scanned(), Format.count(search.total(), "message"),
+                    Format.count(found.hits().size(), "hit")));
+        }
+        warn(found.unread(), headers);
+        found.hits().stream().map(hit -> commands(hit.state())).distinct()
+                .forEach(text -> headers.add(NOTICE, notice("%s", text)));
+    }
+
+    private static String commands(SearchHit.Whereabouts state) {
+        return switch (state) {
+            case STOPPING_PORT, WAITING -> "On an input queue: backstop message|move|skip|delete PORT ID";
+            case RETRYING -> "Retrying: backstop message|retry-waiting|move-waiting|delete PORT ID";
+            case BACKED_OUT, DEAD_LETTER ->
+                    "Backed out or dead letter: backstop failed-message|resend-failed|move-failed|delete-failed ID";
+            case IN_TRASH -> "In the trash: backstop job|job-undo|job-original JOB";
+        };
     }
 
     private static void warn(Freshness freshness, MultivaluedMap<String, Object> headers) {
-        freshness.warnings().stream().limit(MAX_WARNINGS).forEach(text -> headers.add(NOTICE, notice("%s", text)));
-        if (freshness.warnings().size() > MAX_WARNINGS) {
-            headers.add(NOTICE, notice("The JSON answer lists all %d warnings.", freshness.warnings().size()));
+        warn(freshness.warnings(), headers);
+    }
+
+    private static void warn(List<String> warnings, MultivaluedMap<String, Object> headers) {
+        warnings.stream().limit(MAX_WARNINGS).forEach(text -> headers.add(NOTICE, notice("%s", text)));
+        if (warnings.size() > MAX_WARNINGS) {
+            headers.add(NOTICE, notice("The JSON answer lists all %d warnings.", warnings.size()));
         }
     }
 

@@ -4,12 +4,14 @@ package io.github.backstop.console.api.http;
 import io.github.backstop.console.api.model.JobList;
 import io.github.backstop.console.api.model.JournalPage;
 import io.github.backstop.console.api.model.Message;
+import io.github.backstop.console.api.model.SearchAnswer;
 import io.github.backstop.console.api.model.Waiting;
 import io.github.backstop.console.check.CheckReport;
 import io.github.backstop.console.failures.FailureGroup;
 import io.github.backstop.console.failures.FailureGroups;
 import io.github.backstop.console.failures.JobState;
 import io.github.backstop.console.failures.MessagePage;
+import io.github.backstop.console.failures.SearchHit;
 import io.github.backstop.fleet.internal.journal.JournalEntry;
 import io.github.backstop.fleet.internal.ports.WaitingMessage;
 import io.github.backstop.port.internal.cause.CauseLine;
@@ -28,6 +30,9 @@ final class TextViews {
 
     public record MessageRow(String id, Instant time, String queue, String origin, String cause,
             Optional<Instant> expires) { }
+
+    public record HitRow(String id, SearchHit.Whereabouts state, String queue, String port, String job,
+            Optional<Instant> due, Optional<Instant> expires, String next, String cause) { }
 
     public record WaitingGroupRow(String id, long count, String codes, String cause, String pattern) { }
 
@@ -52,6 +57,8 @@ final class TextViews {
         } else if (answer instanceof MessagePage page) {
             return table(page.messages(), message -> new MessageRow(message.id(), message.time(), message.queue(),
                     message.origin(), cause(message.cause().title(), message.detail()), message.expires()));
+        } else if (answer instanceof SearchAnswer found) {
+            return hits(found);
         } else if (answer instanceof Waiting waiting) {
             return new WaitingText(waiting.waitingCount(), waiting.waitingCauses(), waiting.clocksRun(),
                     waiting.waitingGroups().stream().map(group -> new WaitingGroupRow(group.id(), group.count(),
@@ -69,6 +76,15 @@ final class TextViews {
             return new Message(report.text());
         }
         return answer;
+    }
+
+    /** An empty table reads "none", which only a search that has read everything may say. */
+    private static Object hits(SearchAnswer found) {
+        if (found.hits().isEmpty() && !(found.search().state() == JobState.DONE && found.unread().isEmpty())) {
+            return new Message("No match in what was read. The search is incomplete.");
+        }
+        return table(found.hits(), hit -> new HitRow(hit.id(), hit.state(), hit.queue(), hit.port(), hit.job(),
+                hit.due(), hit.expires(), hit.next(), hit.cause()));
     }
 
     private static <T> Map<String, List<Record>> table(List<T> items, Function<T, Record> row) {

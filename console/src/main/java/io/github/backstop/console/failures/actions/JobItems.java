@@ -64,6 +64,17 @@ final class JobItems {
                 JobItems::read, job, job);
     }
 
+    /** Returns those of {@link #meantForTrash} whose message has this MsgId. */
+    static List<JobItem> unmarked(Connection connection, String job, String messageId) throws SQLException {
+        return Sql.query(connection, OF_JOB + UNMARKED + "and message_id = ?", JobItems::read, job, messageId);
+    }
+
+    /** Returns the queues to which the job sends messages through this port. */
+    static List<String> targets(Connection connection, String job, String actor) throws SQLException {
+        return Sql.query(connection, "select distinct target from backstop_job_item where job = ? and actor = ? "
+                + "and target <> ''", row -> row.getString(1), job, actor);
+    }
+
     static boolean areKeptOn(Connection connection, String queue) throws SQLException {
         return !Sql.query(connection, "select 1 from backstop_job j where kept_until is not null and exists (select 1 "
                 + "from backstop_job_item i where i.job = j.id and i.target = ?) limit 1", row -> true,

@@ -32,6 +32,11 @@ final class TrashMark {
                 FIRST + Math.floorMod((long) job.hashCode() + item.number(), COUNT));
     }
 
+    /** Returns which item of this job would have given the message its mark. The job may have no such item. */
+    static int itemNumber(String job, Described message) {
+        return Math.floorMod((long) message.descriptor().feedback() - FIRST - job.hashCode(), COUNT);
+    }
+
     static boolean isOn(Described message) {
         return message.descriptor().feedback() >= FIRST;
     }

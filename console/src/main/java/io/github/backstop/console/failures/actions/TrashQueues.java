@@ -102,7 +102,7 @@ final class TrashQueues {
     }
 
     /** The queue manager names a managed subscription's queue, so there the backout queue stands in. */
-    private static String name(PortQueues port) {
+    static String name(PortQueues port) {
         Optional<String> configured = ServerProperties.ofThisServer().get(QUEUE).map(String::strip);
         if (configured.isPresent() && !configured.get().matches("[\\w./%]{1,48}")) {
             throw new PortRefusedException("The system property " + QUEUE + " must be a queue name, but is '"

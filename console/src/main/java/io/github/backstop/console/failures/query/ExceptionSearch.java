@@ -7,6 +7,7 @@ import io.github.backstop.fleet.internal.journal.JournalEntry;
 import io.github.backstop.fleet.internal.journal.JournalUnavailableException;
 import io.github.backstop.fleet.internal.journal.MessageKey;
 import io.github.backstop.fleet.internal.queues.ScannedMessage;
+import io.github.backstop.port.internal.origin.IdSearch;
 import io.github.backstop.port.internal.privacy.ViewerLimit;
 import java.util.List;
 import java.util.Locale;
@@ -42,12 +43,26 @@ final class ExceptionSearch {
     }
 
     boolean matches(ScannedMessage message, FailedMessage row) {
-        Stream<String> stored = Optional.ofNullable(causes.get(message.journalKey()))
+        return Stream.concat(Stream.of(row.cause().title(), row.cause().frame(), limited ? "" : row.detail()),
+                stored(message)).anyMatch(this::isIn);
+    }
+
+    /** For a message that has no row. A dead letter may have failed under another id, which finds it too. */
+    boolean matches(ScannedMessage message) {
+        JournalEntry cause = causes.get(message.journalKey());
+        return cause != null && (IdSearch.matches(cause.messageId(), wanted) || stored(message).anyMatch(this::isIn));
+    }
+
+    /** For the exception that a port remembers, which the journal may lack. */
+    boolean matchesChain(String exception) {
+        return isIn(limited ? ViewerLimit.classesAndFrames(exception) : exception);
+    }
+
+    private Stream<String> stored(ScannedMessage message) {
+        return Optional.ofNullable(causes.get(message.journalKey()))
                 .flatMap(JournalEntry::failure).stream()
                 .flatMap(failure -> Stream.of(failure.bean(), failure.frame(),
                         limited ? ViewerLimit.classesAndFrames(failure.trace()) : failure.trace()));
-        return Stream.concat(Stream.of(row.cause().title(), row.cause().frame(), limited ? "" : row.detail()), stored)
-                .anyMatch(this::isIn);
     }
 
     /** Returns whether the adapter's match may stem from the exception's text, which a moved message can carry. */

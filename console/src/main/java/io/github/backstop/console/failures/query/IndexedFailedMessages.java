@@ -11,6 +11,7 @@ import io.github.backstop.console.failures.MessagePage;
 import io.github.backstop.console.failures.MessageQuery;
 import io.github.backstop.console.failures.Requester;
 import io.github.backstop.console.failures.SearchProgress;
+import io.github.backstop.console.failures.SearchResult;
 import io.github.backstop.console.failures.Selection;
 import io.github.backstop.console.failures.index.Bucket;
 import io.github.backstop.console.failures.index.IndexFilter;
@@ -18,6 +19,7 @@ import io.github.backstop.console.failures.index.IndexedMessage;
 import io.github.backstop.console.failures.index.Indexer;
 import io.github.backstop.console.failures.index.MessageIndex;
 import io.github.backstop.console.failures.index.TrackedQueue;
+import io.github.backstop.fleet.internal.member.Fleet;
 import io.github.backstop.fleet.internal.queues.FailureQueue;
 import io.github.backstop.fleet.internal.queues.PortQueues;
 import io.github.backstop.port.internal.cause.Cause;
@@ -31,6 +33,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -149,6 +152,21 @@ public final class IndexedFailedMessages implements FailedMessages {
 
     @Override
     public MessagePage page(MessageQuery query, String cursor, int size, Requester requester) {
+        return page(query, cursor, size, () -> searches.of(query, requester, () -> selector.filter(query),
+                known -> !cursor.isEmpty() || known.isRecent())).failed();
+    }
+
+    @Override
+    public SearchResult search(Fleet fleet, String port, String text, String cursor, int size, Requester requester) {
+        if (text.isBlank()) {
+            throw new IllegalArgumentException("Give a text to search for.");
+        }
+        MessageQuery query = MessageQuery.of(port, "").withContent("", "", text).inFleet(true);
+        return page(query, cursor, size, () -> searches.ofAllQueues(fleet, query, requester,
+                () -> selector.filter(query), known -> !cursor.isEmpty() || (known.isRecent() && !known.wasShown())));
+    }
+
+    private SearchResult page(MessageQuery query, String cursor, int size, Supplier<Search> searching) {
         if (size < 1 || size > MAX_PAGE_SIZE) {
             throw new IllegalArgumentException("The page size must be from 1 to " + MAX_PAGE_SIZE + ".");
         }
@@ -156,15 +174,19 @@ public final class IndexedFailedMessages implements FailedMessages {
         MessageIndex index = indexer.current();
         Freshness freshness = indexer.freshness(query);
         IndexFilter filter = selector.filter(query);
-        Optional<SearchProgress> progress = Optional.empty();
-        if (query.needsSearch()) {
-            Search search = searches.of(query, requester, () -> selector.filter(query),
-                    known -> !cursor.isEmpty() || known.isRecent());
-            search.await(SHORT_SEARCH);
-            progress = Optional.of(search.progress());
-            filter = selector.filter(query).within(search.matches()); // the search has refreshed the index
+        if (!query.needsSearch()) {
+            return new SearchResult(pageOf(index.page(filter, cursor, size), Optional.empty(), freshness), List.of(),
+                    List.of());
         }
-        MessageIndex.Slice slice = index.page(filter, cursor, size);
+        Search search = searching.get();
+        search.await(SHORT_SEARCH);
+        SearchProgress progress = search.progress();
+        filter = selector.filter(query).within(search.matches()); // the search has refreshed the index
+        return search.result(pageOf(index.page(filter, cursor, size), Optional.of(progress), freshness));
+    }
+
+    private static MessagePage pageOf(MessageIndex.Slice slice, Optional<SearchProgress> progress,
+            Freshness freshness) {
         return new MessagePage(slice.messages(), slice.total(), slice.offset(), slice.previous(), slice.next(),
                 progress, freshness);
     }

@@ -11,6 +11,7 @@ import io.github.backstop.fleet.internal.journal.Journal;
 import io.github.backstop.fleet.internal.journal.JournalUnavailableException;
 import io.github.backstop.fleet.internal.journal.OperatorAction;
 import io.github.backstop.fleet.internal.journal.SharedDatabase;
+import io.github.backstop.fleet.internal.member.Fleet;
 import io.github.backstop.fleet.internal.queues.ContentFilter;
 import io.github.backstop.fleet.internal.queues.PortDirectory;
 import io.github.backstop.port.internal.privacy.ViewerLimit;
@@ -32,22 +33,26 @@ public final class Searches implements AutoCloseable {
     private static final int MAX_RUNNING_PER_ROLE = 4;
     private static final int MAX_KEPT = 32;
 
-    private record Key(MessageQuery query, Requester requester) {
+    /** @param everywhere whether it also covers the input and trash queues */
+    private record Key(MessageQuery query, Requester requester, boolean everywhere) {
     }
 
     private final Indexer indexer;
     private final PortDirectory ports;
     private final Journal journal;
     private final Executor threads;
+    private final Supplier<TrashContents> trash;
     /** Empty with the embedded database, which no other server reads. */
     private final Optional<StoredSearches> stored;
     private final Map<Key, Search> searches = new LinkedHashMap<>(MAX_KEPT, 1, true);
 
-    public Searches(Indexer indexer, PortDirectory ports, Journal journal, Executor threads) {
+    public Searches(Indexer indexer, PortDirectory ports, Journal journal, Executor threads,
+            Supplier<TrashContents> trash) {
         this.indexer = indexer;
         this.ports = ports;
         this.journal = journal;
         this.threads = threads;
+        this.trash = trash;
         stored = Optional.of(journal.database()).filter(SharedDatabase::isShared).map(StoredSearches::new);
     }
 
@@ -57,21 +62,42 @@ public final class Searches implements AutoCloseable {
         if (!query.body().isEmpty()) {
             requester.requireOperator("search message bodies");
         }
-        boolean limited = ViewerLimit.appliesTo(requester.operator());
-        if (limited && ViewerLimit.isExceptionText(query.property().split("=", 2)[0])) {
+        if (ViewerLimit.appliesTo(requester.operator())
+                && ViewerLimit.isExceptionText(query.property().split("=", 2)[0])) {
             requester.requireOperator("search exception texts");
         }
-        Key key = new Key(query, requester);
-        Search known = searches.get(key);
-        if (known != null && known.isFor(indexer.index()) && (known.isUpToDate() || reusable.test(known))) {
-            return known;
-        }
+        Key key = new Key(query, requester, false);
+        Predicate<Search> current = known -> known.isUpToDate() || reusable.test(known);
+        // After a search of all queues, a job on its failed messages need not read them again.
+        return known(key).filter(current)
+                .or(() -> known(new Key(query, requester, true))
+                        .filter(wider -> wider.progress().state() == JobState.DONE).filter(current))
+                .orElseGet(() -> start(key, reusable, search -> search.run(ports, filter)));
+    }
+
+    /** The same for a search of all queues, which is never up to date: nothing tells of a change on an input queue. */
+    synchronized Search ofAllQueues(Fleet fleet, MessageQuery query, Requester requester, Supplier<IndexFilter> filter,
+            Predicate<KnownSearch> reusable) {
+        Key key = new Key(query, requester, true);
+        return known(key).filter(known -> known.isRunning() || reusable.test(known))
+                .orElseGet(() -> start(key, reusable, search -> search.run(ports, filter, new OtherQueues(search,
+                        new OtherQueues.Services(fleet, ports, indexer, journal, trash.get()), query.port()))));
+    }
+
+    private Optional<Search> known(Key key) {
+        return Optional.ofNullable(searches.get(key)).filter(known -> known.isFor(indexer.index()));
+    }
+
+    /** Follows another server's search if it can, and otherwise reads the queues. */
+    private Search start(Key key, Predicate<KnownSearch> reusable, Consumer<Search> read) {
+        MessageQuery query = key.query();
+        Requester requester = key.requester();
         makeRoom(requester);
         String hash = hash(key);
         Optional<String> elsewhere = shared(table -> table.latest(hash))
                 .filter(row -> row.progress().state() == JobState.RUNNING || reusable.test(row))
                 .map(row -> row.progress().id())
-                .filter(id -> known == null || !known.isFor(indexer.index()) || !known.progress().id().equals(id));
+                .filter(id -> known(key).filter(known -> known.progress().id().equals(id)).isEmpty());
         boolean textInBody = requester.operator() && !query.text().isEmpty();
         if (elsewhere.isEmpty() && (textInBody || !query.body().isEmpty())) {
             // The text may itself be confidential, and viewers can read the audit.
@@ -79,8 +105,8 @@ public final class Searches implements AutoCloseable {
         }
         Search search = new Search(elsewhere.orElseGet(() -> UUID.randomUUID().toString()), indexer,
                 new ContentFilter(query.property(), query.body(), query.text(), textInBody),
-                new ExceptionSearch(journal, query.text(), limited));
-        Runnable reading = () -> threads.execute(() -> search.run(ports, filter));
+                new ExceptionSearch(journal, query.text(), ViewerLimit.appliesTo(requester.operator())));
+        Runnable reading = () -> threads.execute(() -> read.accept(search));
         shared(table -> {
             SharedSearch link = new SharedSearch(table, search, reading);
             if (elsewhere.isEmpty()) {

@@ -5,13 +5,13 @@ import io.github.backstop.console.failures.BulkJobs;
 import io.github.backstop.console.failures.FailedMessages;
 import io.github.backstop.console.failures.MessageContents;
 import io.github.backstop.console.failures.actions.JobRunner;
+import io.github.backstop.console.failures.actions.KeptMessages;
 import io.github.backstop.console.failures.actions.QueueContents;
 import io.github.backstop.console.failures.index.Indexer;
 import io.github.backstop.console.failures.query.IndexedFailedMessages;
 import io.github.backstop.console.failures.query.Searches;
 import io.github.backstop.console.failures.query.Selector;
 import io.github.backstop.console.failures.query.SharedPlans;
-import io.github.backstop.console.retrying.ContentSearches;
 import io.github.backstop.fleet.internal.journal.Journal;
 import io.github.backstop.fleet.internal.queues.PortDirectory;
 import io.github.backstop.port.internal.threads.DaemonThreads;
@@ -29,7 +29,6 @@ public final class FailureServices implements AutoCloseable {
     private static final Duration SHUTDOWN = Duration.ofSeconds(5);
 
     private final ExecutorService threads = Executors.newCachedThreadPool(named("backstop-failures-job"));
-    private final ContentSearches retryingSearches = new ContentSearches(threads);
     private final Indexer indexer;
     private final Searches searches;
     private final FailedMessages messages;
@@ -43,7 +42,7 @@ public final class FailureServices implements AutoCloseable {
 
     public FailureServices(PortDirectory ports, Journal journal, Path directory, InstantSource clock) {
         indexer = new Indexer(ports, journal, directory, clock, named("backstop-failures-index"));
-        searches = new Searches(indexer, ports, journal, threads);
+        searches = new Searches(indexer, ports, journal, threads, () -> new KeptMessages(journal.database()));
         Selector selector = new Selector(indexer, ports, searches, new SharedPlans(journal.database()));
         messages = new IndexedFailedMessages(indexer, selector, searches);
         contents = new QueueContents(indexer, selector, ports, journal);
@@ -61,10 +60,6 @@ public final class FailureServices implements AutoCloseable {
 
     public MessageContents contents() {
         return contents;
-    }
-
-    public ContentSearches retryingSearches() {
-        return retryingSearches;
     }
 
     public BulkJobs jobs() {

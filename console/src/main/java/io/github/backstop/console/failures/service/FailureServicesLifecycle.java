@@ -4,7 +4,6 @@ package io.github.backstop.console.failures.service;
 import io.github.backstop.console.failures.BulkJobs;
 import io.github.backstop.console.failures.FailedMessages;
 import io.github.backstop.console.failures.MessageContents;
-import io.github.backstop.console.retrying.ContentSearches;
 import io.github.backstop.fleet.internal.journal.Journal;
 import io.github.backstop.fleet.internal.member.Fleet;
 import io.github.backstop.fleet.internal.queues.PortDirectory;
@@ -47,11 +46,6 @@ public class FailureServicesLifecycle {
     @Produces
     MessageContents contents() {
         return services.contents();
-    }
-
-    @Produces
-    ContentSearches retryingSearches() {
-        return services.retryingSearches();
     }
 
     @Produces

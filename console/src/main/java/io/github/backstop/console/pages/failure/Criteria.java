@@ -10,6 +10,7 @@ import io.github.backstop.console.pages.html.Visit;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** The parameters of a URL that select failed messages. They have the same names as in the REST API. */
@@ -28,6 +29,17 @@ public record Criteria(Link link) {
 
     public boolean hasAny(String... names) {
         return Arrays.stream(names).anyMatch(link.parameters()::containsKey);
+    }
+
+    /** A text alone is looked for on the input and trash queues too. Any other condition is one of failed messages. */
+    public boolean coversAllQueues() {
+        return link.without("port").parameters().keySet().equals(Set.of("text"));
+    }
+
+    /** Returns the search of all queues for the text or id that these conditions have, if any. */
+    public Optional<Link> widened() {
+        return Stream.of("text", "body", "messageId", "correlationId").map(link::get).filter(text -> !text.isEmpty())
+                .findFirst().map(text -> Link.to("messages").with("port", link.get("port")).with("text", text));
     }
 
     /** Returns the page that asks before acting on every match. Acting on everything takes a parameter of its own. */

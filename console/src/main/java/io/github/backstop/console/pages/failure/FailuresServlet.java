@@ -6,22 +6,21 @@ import io.github.backstop.console.failures.FailureGroup;
 import io.github.backstop.console.failures.FailureGroups;
 import io.github.backstop.console.failures.JobState;
 import io.github.backstop.console.failures.MessagePage;
+import io.github.backstop.console.failures.SearchHit;
+import io.github.backstop.console.failures.SearchResult;
 import io.github.backstop.console.pages.html.View;
 import io.github.backstop.console.pages.html.ViewServlet;
 import io.github.backstop.console.pages.html.Visit;
-import io.github.backstop.console.retrying.ContentSearches;
 import io.github.backstop.console.retrying.RetryingMessages;
 import io.github.backstop.fleet.internal.journal.Journal;
 import io.github.backstop.fleet.internal.journal.JournalStatus;
 import io.github.backstop.fleet.internal.member.Fleet;
 import io.github.backstop.fleet.internal.member.FleetPort;
-import io.github.backstop.port.internal.privacy.ViewerLimit;
 import jakarta.inject.Inject;
 import jakarta.servlet.annotation.WebServlet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Failed messages, grouped by cause or as a list. */
@@ -34,7 +33,6 @@ public class FailuresServlet extends ViewServlet {
     @Inject transient FailedMessages messages;
     @Inject transient Journal journal;
     @Inject transient Fleet fleet;
-    @Inject transient ContentSearches retryingSearches;
 
     /**
      * The groups of one port, or of all.
@@ -51,18 +49,24 @@ public class FailuresServlet extends ViewServlet {
         }
     }
 
-    /** One page of the messages that match. */
+    /** One page of the messages that match, and for a search of all queues what it has found on the others. */
     public record Listing(Visit visit, Criteria criteria, Optional<FailureGroup> group, MessagePage page,
-            RetryingMessages.Found retrying) {
+            List<SearchHit> others, List<String> unread) {
 
         /** A finished list stands still, so that its rows can be read and ticked. */
         public boolean isGrowing() {
-            return page.freshness().indexing() || retrying.running()
+            return page.freshness().indexing()
                     || page.search().filter(search -> search.state() == JobState.RUNNING).isPresent();
         }
 
         public boolean isComplete() {
             return !isGrowing() && page.search().filter(search -> search.state() != JobState.DONE).isEmpty();
+        }
+
+        /** Returns whether there is no part of a queue that might hold another match. */
+        public boolean hasReadAll() {
+            return unread.isEmpty() && page.freshness().warnings().isEmpty()
+                    && page.search().filter(search -> !search.problem().isEmpty()).isEmpty();
         }
     }
 
@@ -75,21 +79,12 @@ public class FailuresServlet extends ViewServlet {
             return new View("failure/groups", new Groups(visit, criteria.groups(messages, false), variants,
                     journal.status(), new RetryingMessages(fleet).ports(visit.get("port"))));
         }
-        return new View("failure/messages", new Listing(visit, criteria, criteria.group(messages),
-                messages.page(criteria.query(), visit.get("cursor"), PAGE_SIZE, visit.requester()),
-                retrying(visit, criteria)));
-    }
-
-    /** These messages are not in the index, so only a text or an id alone finds them. */
-    private RetryingMessages.Found retrying(Visit visit, Criteria criteria) {
-        Set<String> conditions = criteria.link().without("port").parameters().keySet();
-        if (conditions.size() != 1 || !criteria.hasAny("text", "messageId") || !visit.get("cursor").isEmpty()) {
-            return RetryingMessages.Found.NOTHING;
-        }
-        String text = visit.get(conditions.iterator().next());
-        RetryingMessages.Found found = new RetryingMessages(fleet).find(visit.get("port"), text,
-                criteria.hasAny("text") && !ViewerLimit.appliesTo(visit.operator()));
-        return criteria.hasAny("text")
-                ? found.and(retryingSearches.find(fleet, visit.get("port"), text, visit.operator())) : found;
+        String cursor = visit.get("cursor");
+        SearchResult found = criteria.coversAllQueues()
+                ? messages.search(fleet, visit.get("port"), visit.get("text"), cursor, PAGE_SIZE, visit.requester())
+                : new SearchResult(messages.page(criteria.query(), cursor, PAGE_SIZE, visit.requester()), List.of(),
+                        List.of());
+        return new View("failure/messages", new Listing(visit, criteria, criteria.group(messages), found.failed(),
+                cursor.isEmpty() ? found.others() : List.of(), found.unread()));
     }
 }

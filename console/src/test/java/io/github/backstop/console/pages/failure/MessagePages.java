@@ -39,7 +39,6 @@ public record MessagePages(MessageContents contents, BulkJobs jobs, Journal jour
         servlet.messages = server.failures.messages();
         servlet.journal = server.journal;
         servlet.fleet = server.fleet;
-        servlet.retryingSearches = server.failures.retryingSearches();
         servlet.doGet(http.request(), http.response());
         return http.body.toString();
     }

@@ -91,11 +91,6 @@ final class MqSession implements QueueSession {
     }
 
     @Override
-    public List<ScannedMessage> scanInput(String queue, List<String> ids, ContentFilter filter) {
-        return access.scanIds(id, queue, ids, filter);
-    }
-
-    @Override
     public List<String> names(String queue, String messageId) {
         return access.names(id, queue, messageId);
     }

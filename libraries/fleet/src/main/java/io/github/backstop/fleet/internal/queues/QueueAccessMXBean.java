@@ -34,8 +34,6 @@ public interface QueueAccessMXBean {
 
     List<ScannedMessage> scanAtMost(String session, String queue, ContentFilter filter, int most);
 
-    List<ScannedMessage> scanIds(String session, String queue, List<String> ids, ContentFilter filter);
-
     List<String> names(String session, String queue, String messageId);
 
     MessageHeaders read(String session, String queue, String name, int bodyBytes);

@@ -30,9 +30,6 @@ public interface QueueSession extends AutoCloseable {
         return scan(queue, filter);
     }
 
-    /** Returns the messages with these ids on the input queue, unless they are being delivered. */
-    List<ScannedMessage> scanInput(String queue, List<String> ids, ContentFilter filter);
-
     /** Returns the names of the messages with this id. */
     List<String> names(String queue, String messageId);
 

@@ -3,11 +3,13 @@ package io.github.backstop.fleet.internal.queues;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.backstop.port.internal.scan.ScannedRow;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class WrappedMessageTest {
+class WrappedRowTest {
     private static final String ID = "ID:shop-40123-1767340800000-1:1:1:1:414";
 
     @ParameterizedTest
@@ -15,8 +17,8 @@ class WrappedMessageTest {
         "Baker, text, false, false, true", "Baker, object, false, false, true", "Baker, no body, false, false, false",
         "414, text, true, false, false", "ID:, text, true, false, false", ID + ", text, true, true, false"})
     void aSearchTakesNoPartForTheWhole(String text, String format, boolean whole, boolean matches, boolean unsearched) {
-        WrappedMessage message = new WrappedMessage(new ListenerPortMXBean.Content(
-                new ListenerPortMXBean.Summary(ID, "", format, ""), Map.of("JMSMessageID", ID), "Adams", true, whole));
+        WrappedRow message = new WrappedRow(new ScannedRow(ID, "", format, "", Map.of("JMSMessageID", ID), whole,
+                ScannedRow.foundIn("Adams", true, List.of(text))));
 
         assertThat(message.summary(new ContentFilter("", "", text, true), false))
                 .extracting(ScannedMessage::matches, ScannedMessage::unsearched).containsExactly(matches, unsearched);

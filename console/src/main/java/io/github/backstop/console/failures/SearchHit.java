@@ -1,0 +1,29 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.console.failures;
+
+import java.time.Instant;
+import java.util.Optional;
+
+/**
+ * A message that a search of all queues has found, as it was at that moment.
+ *
+ * @param id    names exactly this message, even if others share its JMSMessageID
+ * @param port  empty if it is unknown
+ * @param next  a sentence that says what will happen to it
+ * @param due   when that happens at the latest; empty if no clock runs
+ * @param cause the class of its last exception, or another title; empty if none is known
+ * @param job   that has put it on the trash queue; usually empty
+ */
+public record SearchHit(String id, Whereabouts state, String queueManager, String queue, String port, String next,
+        Optional<Instant> due, Optional<Instant> expires, String cause, String job) {
+
+    /** Servers tell each other these names. */
+    public enum Whereabouts { STOPPING_PORT, RETRYING, WAITING, BACKED_OUT, DEAD_LETTER, IN_TRASH }
+
+    public static SearchHit of(FailedMessage message) {
+        return new SearchHit(message.id(), message.deadLetter() ? Whereabouts.DEAD_LETTER : Whereabouts.BACKED_OUT,
+                message.queueManager(), message.queue(), message.port(),
+                "It stays until you resend, move or delete it.", Optional.empty(), message.expires(),
+                message.cause().title(), "");
+    }
+}

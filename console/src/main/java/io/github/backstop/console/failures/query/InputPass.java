@@ -1,0 +1,44 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.console.failures.query;
+
+import io.github.backstop.fleet.internal.queues.PortQueues;
+import io.github.backstop.fleet.internal.queues.QueueSession;
+import io.github.backstop.fleet.internal.queues.ScannedMessage;
+import io.github.backstop.port.internal.origin.IdSearch;
+import io.github.backstop.port.internal.privacy.Privacy;
+import java.util.List;
+import java.util.Set;
+
+/** Searches an input queue, which several ports may share. */
+final class InputPass extends QueuePass {
+    private final List<InputPort> ports;
+    private final Set<String> failedAndSeen;
+
+    /** @param failedAndSeen gets the ids of the messages that a port remembers and the queue has shown */
+    InputPass(Search search, PortQueues reader, QueueSession session, List<InputPort> ports,
+            Set<String> failedAndSeen) {
+        super(search, reader, session, reader.input().name());
+        this.ports = ports;
+        this.failedAndSeen = failedAndSeen;
+    }
+
+    @Override
+    void examine(List<ScannedMessage> batch) {
+        boolean hidden = ports.stream().anyMatch(port -> Privacy.ofThisServer().hides(port.name()));
+        for (ScannedMessage message : batch) {
+            // Behind a wrapped adapter, a resent copy reports its original's id, and has its own as its name.
+            String id = reader.route().wrapped() ? message.name() : IdSearch.whole(message.name());
+            List<String> failures = ports.stream().map(port -> port.failure(id)).filter(text -> !text.isEmpty())
+                    .toList();
+            if (!failures.isEmpty()) {
+                failedAndSeen.add(id);
+            }
+            if (matches(message, hidden) || failures.stream().anyMatch(search.exceptions()::matchesChain)) {
+                InputPort port = ports.stream().filter(one -> one.hasFailedOn(id)).findFirst().orElse(ports.get(0));
+                found(port.hit(reader, message.name(), id, expiry(message)));
+            } else if (message.unsearched() && !hidden) {
+                leaveOut(message);
+            }
+        }
+    }
+}

@@ -1,0 +1,52 @@
+<%-- SPDX-License-Identifier: Apache-2.0 --%>
+@import io.github.backstop.console.failures.SearchHit
+@import io.github.backstop.console.failures.SearchHit.Whereabouts
+@import io.github.backstop.console.pages.html.Format
+@import io.github.backstop.console.pages.html.Link
+@import io.github.backstop.port.internal.origin.IdSearch
+@import java.util.List
+@param List<SearchHit> hits
+@param List<String> unread
+@if(unread.size() > 2)
+  <details id="unread" class="notice warn" data-key="unread">
+    <summary>The search has left out ${unread.size()} things</summary>
+    @for(String gap : unread)<p><bdi>${gap}</bdi></p>@endfor
+  </details>
+@elseif(!unread.isEmpty())
+  <div id="unread" class="notice warn" data-key="unread">@for(String gap : unread)<p><bdi>${gap}</bdi></p>@endfor</div>
+@endif
+@if(!hits.isEmpty())
+  <section id="others" class="card" data-key="others">
+    <div class="heading"><h2>${Format.count(hits.size(), "message")} on input and trash queues</h2></div>
+    <div class="scrolling" tabindex="0" role="group" aria-label="Messages on input and trash queues">
+      <table>
+        <thead><tr><th>Message</th><th>State</th><th>Now on</th><th>Port</th><th>What happens next</th></tr></thead>
+        <tbody>
+        @for(SearchHit hit : hits)
+          !{Link actions = hit.state() == Whereabouts.IN_TRASH ? Link.to("job").with("id", hit.job())
+              : Link.port(hit.port()).at("port/message").with("id", hit.id());}
+          <tr>
+            <th scope="row" class="tight">
+              <a href="${actions.get("id").isEmpty() ? null : actions.href()}"
+                 title="${hit.id()}"><code>${Format.shortId(IdSearch.whole(hit.id()))}</code></a>
+            </th>
+            <td class="tight" data-label="State">${Format.label(hit.state().name())}</td>
+            <td class="tight" data-label="Now on"><bdi class="clip">${hit.queue()}</bdi></td>
+            <td class="tight" data-label="Port">
+              @if(hit.port().isEmpty())Unknown@else<a href="${Link.port(hit.port()).href()}">${hit.port()}</a>@endif
+            </td>
+            <td class="fill">
+              <span class="wrap">
+                ${hit.next()}
+                @if(hit.due().isPresent())Due: @template.part.time(hit.due().get())@endif
+                @if(!hit.cause().isEmpty())<bdi class="quiet">${Format.unqualified(hit.cause())}</bdi>@endif
+              </span>
+              @template.failure.expiry("Expires at", hit.expires())
+            </td>
+          </tr>
+        @endfor
+        </tbody>
+      </table>
+    </div>
+  </section>
+@endif
