@@ -19,9 +19,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Each secret of these inputs has the word sesame, which only edited/ may keep. */
 class PrivateOutputTest {
-    private static final List<String> URLS = List.of("https://app:sesame@repo/ccdt.json", "ftp://app:open/sesame@repo/t",
-            "https://sesame@repo/ccdt.json", "https://repo/ccdt.json?v=1&amp;access_token=sesame",
-            "https://repo/ccdt.json?sig=sesame");
+    private static final List<String> URLS = List.of("https://app:sesame@repo/ccdt.json",
+            "ftp://app:open/sesame@repo/t", "https://sesame@repo/ccdt.json",
+            "https://repo/ccdt.json?v=1&amp;access_token=sesame", "https://repo/ccdt.json?sig=sesame");
     private static final String FACTORY = "<jmsConnectionFactory jndiName='jms/cf'><properties.wmqJms %s/>"
             + "</jmsConnectionFactory>";
 
