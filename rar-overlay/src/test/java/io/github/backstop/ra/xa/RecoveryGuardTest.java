@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.github.backstop.port.internal.check.Finding;
-import io.github.backstop.port.internal.check.RefusedPrepares;
+import io.github.backstop.port.internal.check.RecoveryGaps;
 import io.github.backstop.port.internal.environment.ServerProperties;
 import io.github.backstop.port.internal.platform.JdbcPool;
 import io.github.backstop.port.internal.platform.JdbcPool.Enlistment;
@@ -15,7 +15,7 @@ import io.github.backstop.port.internal.platform.RecoveryLimit;
 import io.github.backstop.port.internal.platform.RecoveryPool;
 import io.github.backstop.port.internal.platform.ServerSetup;
 import io.github.backstop.port.internal.platform.ServerSetup.Factory;
-import io.github.backstop.port.internal.status.StopWording;
+import io.github.backstop.port.internal.recovery.RefusedPrepares;
 import io.github.backstop.port.settings.InvalidPropertyException;
 import io.github.backstop.ra.config.ConnectionSettings;
 import java.time.Duration;
@@ -127,7 +127,7 @@ class RecoveryGuardTest {
         assertThatCode(() -> guard.portStarts(QM1, () -> 0)).doesNotThrowAnyException();
         assertThatCode(() -> guard.portStarts(QM1, () -> 2)).doesNotThrowAnyException();
         assertThatThrownBy(() -> guard.portStarts(QM1, () -> 1)).isInstanceOf(InvalidPropertyException.class)
-                .hasMessageStartingWith(StopWording.CANNOT_RECOVER)
+                .hasMessageStartingWith(RefusedPrepares.CANNOT_RECOVER)
                 .hasMessageContainingAll("threshold of 1", "automatic-recovery=true");
     }
 
@@ -164,7 +164,7 @@ class RecoveryGuardTest {
         system.setProperty(RefusedPrepares.SETTING, value);
 
         assertThat(guard.refusal(QM1, false).isEmpty()).isEqualTo(passes);
-        Optional<String> text = RefusedPrepares.finding(settings).map(Finding::text);
+        Optional<String> text = RecoveryGaps.guardOff(settings).map(Finding::text);
         assertThat(reported == null ? text.isEmpty() : text.orElseThrow().contains(reported)).as("%s", text).isTrue();
     }
 

@@ -1,13 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.jdbc.internal;
 
-import io.github.backstop.port.internal.check.Finding;
-import io.github.backstop.port.internal.check.RecoveryGaps;
-import io.github.backstop.port.internal.check.RefusedPrepares;
 import io.github.backstop.port.internal.environment.ServerProperties;
 import io.github.backstop.port.internal.platform.JdbcPool;
 import io.github.backstop.port.internal.platform.PayaraDefinitions;
 import io.github.backstop.port.internal.platform.PoolDatabase;
+import io.github.backstop.port.internal.recovery.NeverRecovered;
+import io.github.backstop.port.internal.recovery.RefusedPrepares;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -23,7 +22,7 @@ final class DefinedDataSources {
 
     static void warn(Account account) {
         for (JdbcPool pool : unrecovered(account)) {
-            Finding gap = RecoveryGaps.neverRecovered(pool);
+            NeverRecovered gap = new NeverRecovered(pool);
             LogMessage.NEVER_RECOVERED.log(account.database(), pool.name(), gap.text(), gap.remedy());
         }
     }
@@ -38,7 +37,7 @@ final class DefinedDataSources {
             PASSED.add(account);
             return Optional.empty();
         }
-        return Optional.of(RefusedPrepares.vote(pools.stream().map(RecoveryGaps::neverRecovered).toList()));
+        return Optional.of(RefusedPrepares.vote(pools.stream().map(NeverRecovered::new).toList()));
     }
 
     private static List<JdbcPool> unrecovered(Account account) {

@@ -2,6 +2,7 @@
 package io.github.backstop.port.internal.check;
 
 import io.github.backstop.port.explain.Warning;
+import io.github.backstop.port.internal.recovery.RefusedPrepares;
 import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
@@ -15,7 +16,8 @@ import java.util.regex.Pattern;
  * @param remedy  the setting or command that mends it
  * @param cause   the exception behind it, which may quote a message; or empty
  */
-public record Finding(Severity severity, String rule, String subject, String text, String remedy, String cause) {
+public record Finding(Severity severity, String rule, String subject, String text, String remedy, String cause)
+        implements RefusedPrepares.Gap {
 
     private static final Pattern MQSC = Pattern.compile(
             "(?:ALTER|DEFINE) (?:QMGR|(?:QLOCAL|CHANNEL)\\('[^']*'\\))(?: [A-Z]+\\([^)]*\\))+");

@@ -3,12 +3,15 @@ package io.github.backstop.port.internal.check;
 
 import static io.github.backstop.port.internal.check.ServerFindings.SERVER;
 
+import io.github.backstop.port.internal.environment.ServerProperties;
 import io.github.backstop.port.internal.platform.JdbcPool;
 import io.github.backstop.port.internal.platform.PayaraAdapter;
 import io.github.backstop.port.internal.platform.PayaraDirectory;
 import io.github.backstop.port.internal.platform.Product;
 import io.github.backstop.port.internal.platform.RecoveryPool;
 import io.github.backstop.port.internal.platform.ServerSetup;
+import io.github.backstop.port.internal.recovery.NeverRecovered;
+import io.github.backstop.port.internal.recovery.RefusedPrepares;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -83,8 +86,19 @@ public final class RecoveryGaps {
 
     /** @param defined by an application on Payara */
     public static Finding neverRecovered(JdbcPool defined) {
-        return Rule.NEVER_RECOVERED.of("data source " + defined.name(), "an application defines it, and Payara does "
-                + "not recover such a data source, so a crash during a commit can leave a row uncommitted and locked "
-                + "although its message is consumed", ServerCommands.createJdbcPool(defined));
+        NeverRecovered gap = new NeverRecovered(defined);
+        return Rule.NEVER_RECOVERED.of(gap.subject(), gap.text(), gap.remedy());
+    }
+
+    /** Reports the setting that allows these gaps, unless it is absent or false. */
+    public static Optional<Finding> guardOff(ServerProperties settings) {
+        String value = settings.get(RefusedPrepares.SETTING).orElse("false");
+        if (value.equalsIgnoreCase("false")) {
+            return Optional.empty();
+        }
+        String effect = RefusedPrepares.areOff(settings) ? " lets Backstop prepare branches that the server cannot "
+                + "recover, so a crash can lose or repeat work" : " is neither true nor false, and counts as false";
+        return Optional.of(Rule.RECOVERY_GUARD_OFF.of(SERVER, RefusedPrepares.SETTING + "=" + value + effect,
+                "remove that system property or its variable, and restart the server"));
     }
 }

@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.port.internal.check;
 
+import static io.github.backstop.port.internal.platform.CommandWords.poolName;
+import static io.github.backstop.port.internal.platform.CommandWords.word;
+
 import io.github.backstop.port.internal.platform.DomainMember;
-import io.github.backstop.port.internal.platform.JdbcPool;
 import io.github.backstop.port.internal.platform.PayaraAdapter;
 import io.github.backstop.port.internal.platform.Product;
 import io.github.backstop.port.internal.platform.RecoveryLimit;
@@ -116,10 +118,6 @@ record ServerCommands(ServerSetup setup) {
                 + String.join("` and, below it, the line `", commands) + "`";
     }
 
-    private static String poolName(String resource) {
-        return ("recovery " + resource).strip().replaceAll("[^\\w.]+", "-");
-    }
-
     /** Payara acts on colons, equals signs and quotes that have no backslash. */
     private static String propertyOption(Map<String, String> properties) {
         if (properties.isEmpty()) {
@@ -128,16 +126,6 @@ record ServerCommands(ServerSetup setup) {
         return "--property " + word(properties.entrySet().stream()
                 .map(one -> one.getKey() + "=" + one.getValue().replaceAll("[\\\\:=\"']", "\\\\$0"))
                 .collect(Collectors.joining(":"))) + " ";
-    }
-
-    /** Backstop does not read a definition's properties, because any of them may be a secret. */
-    static String createJdbcPool(JdbcPool defined) {
-        String pool = poolName(defined.name());
-        return "give the domain a pool with the definition's properties (on Payara Micro, give each command a line "
-                + "of its own in the --postbootcommandfile, without its first word or the semicolon): "
-                + "asadmin create-jdbc-connection-pool --restype javax.sql.XADataSource "
-                + "--datasourceclassname " + word(defined.className()) + " --property NAME=VALUE:NAME=VALUE " + pool
-                + "; asadmin create-jdbc-resource --connectionpoolid " + pool + " jdbc/" + pool;
     }
 
     String setRecoveryLogin(ServerSetup.Factory factory) {
@@ -234,10 +222,5 @@ record ServerCommands(ServerSetup setup) {
 
     private static String cli(String operations) {
         return "jboss-cli.sh --connect --commands=" + word(operations);
-    }
-
-    /** Quotes for a POSIX shell where that is needed. */
-    private static String word(String text) {
-        return text.matches("[\\w./=:-]+") ? text : "'" + text.replace("'", "'\\''") + "'";
     }
 }

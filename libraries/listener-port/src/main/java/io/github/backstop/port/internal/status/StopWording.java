@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.port.internal.status;
 
+import io.github.backstop.port.internal.recovery.RefusedPrepares;
+
 /** The words that mark a kind of stop in its reason. Saved states have them, so they must not change. */
 public final class StopWording {
-    /** The reason of each port that is stopped because its server could lose a commit begins so. */
-    public static final String CANNOT_RECOVER = "the server cannot recover after a crash";
     private static final String ALL_SERVERS = " stopped it on all servers";
 
     private StopWording() { }
@@ -20,6 +20,6 @@ public final class StopWording {
     }
 
     public static boolean cannotRecover(String reason) {
-        return reason.startsWith(CANNOT_RECOVER);
+        return reason.startsWith(RefusedPrepares.CANNOT_RECOVER);
     }
 }

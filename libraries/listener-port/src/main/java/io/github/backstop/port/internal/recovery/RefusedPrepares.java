@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.github.backstop.port.internal.check;
+package io.github.backstop.port.internal.recovery;
 
 import io.github.backstop.port.internal.environment.ServerProperties;
-import io.github.backstop.port.internal.status.StopWording;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -15,9 +14,22 @@ import javax.transaction.xa.XAException;
  */
 public final class RefusedPrepares {
     public static final String SETTING = "backstop.recovery.acceptLoss";
+    /** The reason of each port that is stopped for a refusal begins so. Saved states have it, so it must not change. */
+    public static final String CANNOT_RECOVER = "the server cannot recover after a crash";
     private static final String NOTE = "io.github.backstop.refusedPrepare:";
     /** Each delivery asks several times. */
     private static final ThreadLocal<String> KEY = ThreadLocal.withInitial(() -> NOTE + Thread.currentThread().getId());
+
+    /** A reason why the server could not recover a branch, as {@code check} reports it. */
+    public interface Gap {
+        String rule();
+
+        String subject();
+
+        String text();
+
+        String remedy();
+    }
 
     private RefusedPrepares() { }
 
@@ -25,20 +37,8 @@ public final class RefusedPrepares {
         return settings.isTrue(SETTING);
     }
 
-    /** Reports the setting, unless it is absent or false. */
-    public static Optional<Finding> finding(ServerProperties settings) {
-        String value = settings.get(SETTING).orElse("false");
-        if (value.equalsIgnoreCase("false")) {
-            return Optional.empty();
-        }
-        String effect = areOff(settings) ? " lets Backstop prepare branches that the server cannot recover, so a crash "
-                + "can lose or repeat work" : " is neither true nor false, and counts as false";
-        return Optional.of(Rule.RECOVERY_GUARD_OFF.of(ServerFindings.SERVER, SETTING + "=" + value + effect,
-                "remove that system property or its variable, and restart the server"));
-    }
-
     /** Notes the refusal for this thread's delivery, and returns the vote. The caller rolls the branch back. */
-    public static XAException vote(List<Finding> gaps) {
+    public static XAException vote(List<? extends Gap> gaps) {
         String text = explain("so a two-phase commit was rolled back", gaps);
         System.setProperty(KEY.get(), text);
         XAException vote = new XAException(text);
@@ -58,18 +58,18 @@ public final class RefusedPrepares {
     }
 
     /** The brackets show where a command ends. */
-    public static String explain(String consequence, List<Finding> gaps) {
-        return StopWording.CANNOT_RECOVER + ", " + consequence + ": " + gaps.stream()
+    public static String explain(String consequence, List<? extends Gap> gaps) {
+        return CANNOT_RECOVER + ", " + consequence + ": " + gaps.stream()
                 .map(gap -> heading(gap) + gap.text() + "; fix: " + gap.remedy() + "]").collect(Collectors.joining(" "))
                 + "; a server whose data may be lost can have the system property " + SETTING + "=true instead";
     }
 
     /** Returns whether a text of {@link #explain} has this gap. */
-    public static boolean names(String explanation, Finding gap) {
+    public static boolean names(String explanation, Gap gap) {
         return explanation.contains(heading(gap));
     }
 
-    private static String heading(Finding gap) {
+    private static String heading(Gap gap) {
         return "[" + gap.rule() + ", " + gap.subject() + ": ";
     }
 }
