@@ -28,12 +28,17 @@ def changed_files() -> set[str]:
 
 
 def new_files() -> list[str]:
-    """A released file stays exempt when it moves, whether to another module or to another package."""
-    released = {name.partition("/src/")[2]
-                for name in output("git", "ls-tree", "-r", "--name-only", FIRST_RELEASE).splitlines()
-                if "/src/" in name}
-    added = output("git", "diff", "-M", "-l0", "--name-only", "--diff-filter=A", FIRST_RELEASE, "--", "*.java")
-    return [name for name in (added + untracked()).splitlines() if name.partition("/src/")[2] not in released]
+    """A file of the first release stays exempt through every move, however much it has changed in between."""
+    released = set(output("git", "ls-tree", "-r", "--name-only", FIRST_RELEASE).splitlines())
+    renames = ["-M", "-l0", "--name-status", "--diff-filter=R"]
+    moves = (output("git", "diff", *renames, FIRST_RELEASE, "--", "*.java")
+             + output("git", "log", "--reverse", "--format=", *renames, f"{FIRST_RELEASE}..", "--", "*.java"))
+    for _, old, new in (line.split("\t") for line in moves.splitlines() if line):
+        if old in released:
+            released.add(new)
+    in_module = {name.partition("/src/")[2] for name in released if "/src/" in name}
+    return [name for name in (output("git", "ls-files", "*.java") + untracked()).splitlines()
+            if (ROOT / name).exists() and name not in released and name.partition("/src/")[2] not in in_module]
 
 
 def affected(sources: list[str], changed: set[str], tree: Path) -> list[str]:

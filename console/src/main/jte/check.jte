@@ -2,7 +2,7 @@
 @import io.github.backstop.console.check.CheckReport
 @import io.github.backstop.console.check.CheckServlet
 @import io.github.backstop.console.check.FixGroup
-@import io.github.backstop.fleet.internal.ports.PortStory
+@import io.github.backstop.fleet.ports.PortStory
 @param CheckServlet.Page page
 !{CheckReport report = page.report();}
 @template.layout.page(visit = page.visit(), title = "Check", section = "check", content = @`

@@ -1,10 +1,10 @@
 <%-- SPDX-License-Identifier: Apache-2.0 --%>
-@import io.github.backstop.fleet.internal.journal.JournalEntry
+@import io.github.backstop.fleet.journal.JournalEntry
 @import io.github.backstop.console.pages.HistoryServlet
 @import io.github.backstop.console.pages.html.Format
 @import io.github.backstop.console.pages.html.Link
 @import io.github.backstop.console.pages.html.Visit
-@import io.github.backstop.fleet.internal.text.ShortText
+@import io.github.backstop.fleet.text.ShortText
 @param HistoryServlet.Page page
 !{Visit visit = page.visit();}
 !{Link newest = visit.link().without("before");}

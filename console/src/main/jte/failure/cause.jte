@@ -1,10 +1,10 @@
 <%-- SPDX-License-Identifier: Apache-2.0 --%>
 @import io.github.backstop.console.pages.html.Format
 @import io.github.backstop.console.pages.html.Link
-@import io.github.backstop.fleet.internal.journal.Failure
-@import io.github.backstop.fleet.internal.journal.JournalEntry
-@import io.github.backstop.fleet.internal.ports.PortStory
-@import io.github.backstop.port.internal.cause.Cause
+@import io.github.backstop.fleet.journal.Failure
+@import io.github.backstop.fleet.journal.JournalEntry
+@import io.github.backstop.fleet.ports.PortStory
+@import io.github.backstop.port.failure.Cause
 @import java.util.List
 @import java.util.Optional
 @param Cause cause

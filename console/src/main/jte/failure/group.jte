@@ -1,6 +1,6 @@
 <%-- SPDX-License-Identifier: Apache-2.0 --%>
 @import io.github.backstop.console.failures.FailureGroup
-@import io.github.backstop.port.internal.cause.Variant
+@import io.github.backstop.port.failure.Variant
 @param FailureGroup group
 !{Variant variant = group.cause().variant();}
 <b><bdi>${group.cause().title()}</bdi></b>

@@ -1,11 +1,11 @@
 <%-- SPDX-License-Identifier: Apache-2.0 --%>
 @import io.github.backstop.console.failures.FailureGroup
-@import io.github.backstop.fleet.internal.member.FleetPort
+@import io.github.backstop.fleet.member.FleetPort
 @import io.github.backstop.console.pages.failure.FailuresServlet
 @import io.github.backstop.console.pages.html.Format
 @import io.github.backstop.console.pages.html.Link
 @import io.github.backstop.console.pages.html.Visit
-@import io.github.backstop.port.internal.cause.Variant
+@import io.github.backstop.port.failure.Variant
 @import java.util.List
 @param FailuresServlet.Groups page
 !{Visit visit = page.visit();}

@@ -1,6 +1,6 @@
 <%-- SPDX-License-Identifier: Apache-2.0 --%>
 @import io.github.backstop.console.failures.FailedMessage
-@import io.github.backstop.fleet.internal.queues.MessageContent
+@import io.github.backstop.fleet.queues.MessageContent
 @import io.github.backstop.console.pages.failure.MessageServlet
 @import io.github.backstop.console.pages.html.Format
 @import io.github.backstop.console.pages.html.Link

@@ -3,7 +3,7 @@
 @import io.github.backstop.console.failures.SearchHit.Whereabouts
 @import io.github.backstop.console.pages.html.Format
 @import io.github.backstop.console.pages.html.Link
-@import io.github.backstop.port.internal.origin.IdSearch
+@import io.github.backstop.port.failure.IdSearch
 @import java.util.List
 @param List<SearchHit> hits
 @param List<String> unread

@@ -3,7 +3,7 @@
 @import io.github.backstop.console.pages.failure.JobsServlet
 @import io.github.backstop.console.pages.html.Format
 @import io.github.backstop.console.pages.html.Link
-@import io.github.backstop.fleet.internal.ports.PortStory
+@import io.github.backstop.fleet.ports.PortStory
 @param JobsServlet.Confirmation page
 !{String title = PortStory.capital(page.verb()) + " " + Format.count(page.plan().count(), "message");}
 !{Link criteria = page.criteria().link();}

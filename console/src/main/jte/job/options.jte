@@ -1,7 +1,7 @@
 <%-- SPDX-License-Identifier: Apache-2.0 --%>
 @import io.github.backstop.console.failures.JobPlan
 @import io.github.backstop.console.pages.html.Format
-@import io.github.backstop.port.internal.origin.Source
+@import io.github.backstop.port.failure.Source
 @import java.time.Duration
 @import java.util.Optional
 @param String verb

@@ -3,8 +3,8 @@
 @import io.github.backstop.console.pages.html.Visit
 @import io.github.backstop.console.pages.port.Overview
 @import io.github.backstop.console.pages.port.PortRow
-@import io.github.backstop.fleet.internal.ports.PendingTransactions
-@import io.github.backstop.fleet.internal.watch.WatchSettings
+@import io.github.backstop.fleet.ports.PendingTransactions
+@import io.github.backstop.fleet.watch.WatchSettings
 @import java.util.List
 @param Overview overview
 !{Visit visit = overview.visit();}

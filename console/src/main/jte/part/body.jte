@@ -4,7 +4,7 @@
 @import io.github.backstop.console.pages.body.Token
 @import io.github.backstop.console.pages.html.Link
 @import io.github.backstop.console.pages.html.Visit
-@import io.github.backstop.fleet.internal.ports.PortStory
+@import io.github.backstop.fleet.ports.PortStory
 @param Visit visit
 @param BodyView body
 @param Content note

@@ -1,7 +1,7 @@
 <%-- SPDX-License-Identifier: Apache-2.0 --%>
 @import io.github.backstop.console.check.CheckServlet
 @import io.github.backstop.console.check.FixGroup
-@import io.github.backstop.fleet.internal.ports.PortStory
+@import io.github.backstop.fleet.ports.PortStory
 @import java.util.List
 @import java.util.Map
 @param CheckServlet.Page page

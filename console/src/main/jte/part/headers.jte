@@ -1,6 +1,6 @@
 <%-- SPDX-License-Identifier: Apache-2.0 --%>
-@import io.github.backstop.fleet.internal.queues.MessageContent
-@import io.github.backstop.fleet.internal.text.ShortText
+@import io.github.backstop.fleet.queues.MessageContent
+@import io.github.backstop.fleet.text.ShortText
 @import java.util.Comparator
 @import java.util.List
 @param List<MessageContent.Header> headers

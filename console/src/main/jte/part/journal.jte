@@ -1,7 +1,7 @@
 <%-- SPDX-License-Identifier: Apache-2.0 --%>
-@import io.github.backstop.fleet.internal.journal.JournalStatus
+@import io.github.backstop.fleet.journal.JournalStatus
 @import io.github.backstop.console.pages.html.Format
-@import io.github.backstop.port.internal.privacy.Privacy
+@import io.github.backstop.common.privacy.Privacy
 @param JournalStatus status
 @if(!status.recording())
   <p class="notice info">The journal is turned off. New causes and actions are not recorded.</p>

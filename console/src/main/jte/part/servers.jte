@@ -1,9 +1,9 @@
 <%-- SPDX-License-Identifier: Apache-2.0 --%>
 @import io.github.backstop.console.pages.html.Format
 @import io.github.backstop.console.pages.port.Servers
-@import io.github.backstop.fleet.internal.member.Diagnosis
-@import io.github.backstop.fleet.internal.member.GoneServers
-@import io.github.backstop.fleet.internal.member.FleetServer
+@import io.github.backstop.fleet.member.Diagnosis
+@import io.github.backstop.fleet.member.GoneServers
+@import io.github.backstop.fleet.member.FleetServer
 @param Servers servers
 !{long gone = servers.count(FleetServer.Presence.GONE);}
 !{long left = servers.count(FleetServer.Presence.LEFT);}

@@ -1,7 +1,7 @@
 <%-- SPDX-License-Identifier: Apache-2.0 --%>
 @import io.github.backstop.console.pages.html.Format
 @import io.github.backstop.console.pages.html.Link
-@import io.github.backstop.fleet.internal.ports.MessageCount
+@import io.github.backstop.fleet.ports.MessageCount
 @param MessageCount count
 @param Link link
 @param String style = "toned bad"

@@ -1,6 +1,6 @@
 <%-- SPDX-License-Identifier: Apache-2.0 --%>
 @import io.github.backstop.console.pages.html.Visit
-@import io.github.backstop.fleet.internal.ports.PortView
+@import io.github.backstop.fleet.ports.PortView
 @param Visit visit
 @param PortView port
 @if(port.hasCluster())

@@ -1,7 +1,7 @@
 <%-- SPDX-License-Identifier: Apache-2.0 --%>
 @import io.github.backstop.console.pages.html.Link
 @import io.github.backstop.console.pages.port.PortRow
-@import io.github.backstop.fleet.internal.ports.PortView
+@import io.github.backstop.fleet.ports.PortView
 @param PortRow row
 !{PortView port = row.port();}
 !{Link message = row.isBlocked() ? Link.port(port.name()).at("port/message").with("id", port.lastFailedMessageId())

@@ -1,8 +1,8 @@
 <%-- SPDX-License-Identifier: Apache-2.0 --%>
 @import io.github.backstop.console.pages.html.Format
 @import io.github.backstop.console.pages.port.PortPage
-@import io.github.backstop.port.internal.status.Condition
-@import io.github.backstop.port.internal.status.Quantities
+@import io.github.backstop.port.status.Condition
+@import io.github.backstop.port.status.Quantities
 @import io.github.backstop.port.management.OpenForecast
 @param PortPage page
 @param OpenForecast forecast

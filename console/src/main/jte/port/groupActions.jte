@@ -1,7 +1,7 @@
 <%-- SPDX-License-Identifier: Apache-2.0 --%>
 @import io.github.backstop.console.pages.port.PortPage
-@import io.github.backstop.fleet.internal.ports.WaitingGroup
-@import io.github.backstop.fleet.internal.ports.WaitingList
+@import io.github.backstop.fleet.ports.WaitingGroup
+@import io.github.backstop.fleet.ports.WaitingList
 @import java.time.Instant
 @param PortPage page
 @param WaitingGroup group

@@ -1,7 +1,7 @@
 <%-- SPDX-License-Identifier: Apache-2.0 --%>
 @import io.github.backstop.console.pages.html.Format
-@import io.github.backstop.fleet.internal.ports.MemberView
-@import io.github.backstop.fleet.internal.ports.PortSignals
+@import io.github.backstop.fleet.ports.MemberView
+@import io.github.backstop.fleet.ports.PortSignals
 @import java.util.List
 @import java.util.Map
 @param PortSignals port

@@ -1,7 +1,7 @@
 <%-- SPDX-License-Identifier: Apache-2.0 --%>
 @import io.github.backstop.console.pages.html.Visit
-@import io.github.backstop.fleet.internal.ports.PortView
-@import io.github.backstop.port.internal.status.Condition
+@import io.github.backstop.fleet.ports.PortView
+@import io.github.backstop.port.status.Condition
 @param Visit visit
 @param PortView port
 @if(!port.pause().problem().isEmpty() && port.details().fault().problem().isEmpty())

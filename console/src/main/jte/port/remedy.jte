@@ -2,9 +2,9 @@
 @import io.github.backstop.console.pages.html.Visit
 @import io.github.backstop.console.pages.port.FailureLines
 @import io.github.backstop.console.pages.port.PortRow
-@import io.github.backstop.fleet.internal.member.Diagnosis
-@import io.github.backstop.fleet.internal.member.KnownPort
-@import io.github.backstop.fleet.internal.ports.PortView
+@import io.github.backstop.fleet.member.Diagnosis
+@import io.github.backstop.fleet.member.KnownPort
+@import io.github.backstop.fleet.ports.PortView
 @param Visit visit
 @param PortRow row
 @param boolean withActions = true

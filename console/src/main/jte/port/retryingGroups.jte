@@ -1,8 +1,8 @@
 <%-- SPDX-License-Identifier: Apache-2.0 --%>
 @import io.github.backstop.console.pages.html.Format
 @import io.github.backstop.console.pages.port.PortPage
-@import io.github.backstop.fleet.internal.ports.WaitingGroup
-@import io.github.backstop.fleet.internal.ports.WaitingList
+@import io.github.backstop.fleet.ports.WaitingGroup
+@import io.github.backstop.fleet.ports.WaitingList
 @param PortPage page
 !{WaitingList list = page.waiting().list();}
 <table class="groups" aria-label="Retrying messages by cause">

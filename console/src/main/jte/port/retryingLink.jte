@@ -1,5 +1,5 @@
 <%-- SPDX-License-Identifier: Apache-2.0 --%>
-@import io.github.backstop.fleet.internal.member.FleetPort
+@import io.github.backstop.fleet.member.FleetPort
 @import io.github.backstop.console.pages.html.Format
 @import io.github.backstop.console.pages.html.Link
 @param FleetPort port

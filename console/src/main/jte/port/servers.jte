@@ -2,9 +2,9 @@
 @import io.github.backstop.console.pages.html.Format
 @import io.github.backstop.console.pages.port.PortPage
 @import io.github.backstop.console.pages.port.Servers
-@import io.github.backstop.fleet.internal.member.Diagnoses
-@import io.github.backstop.fleet.internal.member.Diagnosis
-@import io.github.backstop.fleet.internal.member.ServerPort
+@import io.github.backstop.fleet.member.Diagnoses
+@import io.github.backstop.fleet.member.Diagnosis
+@import io.github.backstop.fleet.member.ServerPort
 @param PortPage page
 <div class="card" data-key="on-servers">
   <table aria-label="Servers">

@@ -1,7 +1,7 @@
 <%-- SPDX-License-Identifier: Apache-2.0 --%>
 @import io.github.backstop.console.pages.html.Format
 @import io.github.backstop.console.pages.port.SettingsSection
-@import io.github.backstop.port.settings.SavedSettings
+@import io.github.backstop.port.management.SavedSettings
 @param SettingsSection section
 <div id="settings" class="card" data-key="settings">
   <div class="heading">

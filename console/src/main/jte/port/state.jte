@@ -4,10 +4,10 @@
 @import io.github.backstop.console.pages.port.FailureLines
 @import io.github.backstop.console.pages.port.PortPage
 @import io.github.backstop.console.pages.port.PortRow
-@import io.github.backstop.fleet.internal.member.FleetStop
-@import io.github.backstop.fleet.internal.member.PortFigures
-@import io.github.backstop.fleet.internal.ports.PortView
-@import io.github.backstop.fleet.internal.ports.QueueSignal
+@import io.github.backstop.fleet.member.FleetStop
+@import io.github.backstop.fleet.member.PortFigures
+@import io.github.backstop.fleet.ports.PortView
+@import io.github.backstop.fleet.ports.QueueSignal
 @import io.github.backstop.port.management.OpenForecast
 @import java.util.Optional
 @param PortPage page

@@ -2,12 +2,12 @@
 @import io.github.backstop.console.pages.html.Format
 @import io.github.backstop.console.pages.port.PortPage
 @import io.github.backstop.console.pages.port.PortRow
-@import io.github.backstop.fleet.internal.member.Diagnosis
-@import io.github.backstop.fleet.internal.member.FleetPort
-@import io.github.backstop.fleet.internal.ports.PortStory
-@import io.github.backstop.fleet.internal.ports.QueueSignal
-@import io.github.backstop.port.internal.status.QueueFill
-@import io.github.backstop.port.internal.status.Reason
+@import io.github.backstop.fleet.member.Diagnosis
+@import io.github.backstop.fleet.member.FleetPort
+@import io.github.backstop.fleet.ports.PortStory
+@import io.github.backstop.fleet.ports.QueueSignal
+@import io.github.backstop.port.status.QueueFill
+@import io.github.backstop.port.status.Reason
 @import java.util.List
 @param PortPage page
 !{FleetPort port = page.row().fleet();}

@@ -2,9 +2,9 @@
 @import io.github.backstop.console.pages.html.Format
 @import io.github.backstop.console.pages.port.PortPage
 @import io.github.backstop.console.pages.port.WaitingSection
-@import io.github.backstop.fleet.internal.ports.WaitingGroup
-@import io.github.backstop.fleet.internal.ports.WaitingList
-@import io.github.backstop.fleet.internal.ports.WaitingMessage
+@import io.github.backstop.fleet.ports.WaitingGroup
+@import io.github.backstop.fleet.ports.WaitingList
+@import io.github.backstop.fleet.ports.WaitingMessage
 @param PortPage page
 !{WaitingSection section = page.waiting();}
 !{WaitingList list = section.list();}

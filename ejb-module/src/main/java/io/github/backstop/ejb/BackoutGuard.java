@@ -1,19 +1,19 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ejb;
 
-import io.github.backstop.port.event.JournalRecorder;
-import io.github.backstop.port.internal.platform.ProviderNames;
-import io.github.backstop.port.internal.poison.PoisonPolicy;
-import io.github.backstop.port.internal.poison.Verdict;
-import io.github.backstop.port.internal.privacy.Privacy;
-import io.github.backstop.port.policy.DeliveryLedger;
-import io.github.backstop.port.policy.FailedDelivery;
-import io.github.backstop.port.policy.FailureCause;
-import io.github.backstop.port.policy.Fingerprint;
-import io.github.backstop.port.requeue.RequeueRule;
-import io.github.backstop.requeue.FailureDetails;
-import io.github.backstop.requeue.FailureHistory;
-import io.github.backstop.requeue.JmsTraits;
+import io.github.backstop.common.privacy.Privacy;
+import io.github.backstop.platform.ProviderNames;
+import io.github.backstop.port.failure.DeliveryLedger;
+import io.github.backstop.port.failure.FailedDelivery;
+import io.github.backstop.port.failure.FailureCause;
+import io.github.backstop.port.failure.Fingerprint;
+import io.github.backstop.port.journal.JournalRecorder;
+import io.github.backstop.port.verdict.PoisonPolicy;
+import io.github.backstop.port.verdict.RequeueRule;
+import io.github.backstop.port.verdict.Verdict;
+import io.github.backstop.requeue.jms.FailureDetails;
+import io.github.backstop.requeue.jms.FailureHistory;
+import io.github.backstop.requeue.jms.JmsTraits;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
 import java.time.Instant;

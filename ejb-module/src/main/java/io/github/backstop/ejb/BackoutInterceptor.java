@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ejb;
 
-import io.github.backstop.port.internal.platform.ActiveMqSession;
-import io.github.backstop.port.internal.platform.BeanName;
-import io.github.backstop.port.internal.platform.CheckedExceptions;
-import io.github.backstop.port.settings.InvalidPropertyException;
+import io.github.backstop.common.property.InvalidPropertyException;
+import io.github.backstop.platform.ActiveMqSession;
+import io.github.backstop.platform.BeanName;
+import io.github.backstop.platform.CheckedExceptions;
 import jakarta.annotation.Priority;
 import jakarta.ejb.EJBException;
 import jakarta.interceptor.AroundInvoke;

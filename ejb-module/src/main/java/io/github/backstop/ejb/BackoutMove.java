@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ejb;
 
-import io.github.backstop.port.requeue.Places;
-import io.github.backstop.port.requeue.Step;
-import io.github.backstop.requeue.AnsweredSend;
-import io.github.backstop.requeue.MessageCopy;
-import io.github.backstop.requeue.QueueMove;
-import io.github.backstop.requeue.RequeueConnection;
-import io.github.backstop.requeue.RequeueText;
-import io.github.backstop.requeue.internal.LimitedFactory;
+import io.github.backstop.port.verdict.Places;
+import io.github.backstop.port.verdict.Step;
+import io.github.backstop.requeue.jms.AnsweredSend;
+import io.github.backstop.requeue.jms.LimitedFactory;
+import io.github.backstop.requeue.jms.MessageCopy;
+import io.github.backstop.requeue.jms.QueueMove;
+import io.github.backstop.requeue.jms.RequeueConnection;
+import io.github.backstop.requeue.jms.RequeueText;
 import jakarta.jms.ConnectionFactory;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ejb;
 
-import io.github.backstop.port.settings.InvalidPropertyException;
-import io.github.backstop.port.settings.PortProperties;
-import io.github.backstop.port.settings.PropertyDefinition;
+import io.github.backstop.common.property.InvalidPropertyException;
+import io.github.backstop.common.property.PropertyDefinition;
+import io.github.backstop.port.config.PortProperties;
 import java.util.Arrays;
 
 /** The elements of {@link BackoutPolicy} as they are in force for one bean. */

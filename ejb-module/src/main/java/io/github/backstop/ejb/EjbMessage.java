@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ejb;
 
-import io.github.backstop.port.internal.privacy.Privacy;
-import io.github.backstop.port.text.SafeText;
+import io.github.backstop.common.log.SafeText;
+import io.github.backstop.common.privacy.Privacy;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 

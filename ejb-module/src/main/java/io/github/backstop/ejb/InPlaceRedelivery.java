@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ejb;
 
-import io.github.backstop.port.internal.platform.ActiveMqSession;
+import io.github.backstop.platform.ActiveMqSession;
 import jakarta.interceptor.InvocationContext;
 import jakarta.jms.Message;
 import java.time.Duration;

@@ -4,9 +4,9 @@ package io.github.backstop.ejb;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.github.backstop.port.event.JournalQueue;
-import io.github.backstop.port.settings.InvalidPropertyException;
-import io.github.backstop.requeue.FakeProvider;
+import io.github.backstop.common.property.InvalidPropertyException;
+import io.github.backstop.port.journal.JournalQueue;
+import io.github.backstop.requeue.jms.FakeProvider;
 import jakarta.jms.DeliveryMode;
 import jakarta.jms.Message;
 import jakarta.jms.MessageListener;

@@ -4,7 +4,7 @@ package io.github.backstop.ejb;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.github.backstop.requeue.FakeProvider;
+import io.github.backstop.requeue.jms.FakeProvider;
 import jakarta.interceptor.InvocationContext;
 import jakarta.jms.DeliveryMode;
 import jakarta.jms.Message;

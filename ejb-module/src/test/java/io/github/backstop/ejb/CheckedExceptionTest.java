@@ -4,7 +4,7 @@ package io.github.backstop.ejb;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
-import io.github.backstop.requeue.FakeProvider;
+import io.github.backstop.requeue.jms.FakeProvider;
 import jakarta.ejb.ApplicationException;
 import jakarta.ejb.EJBException;
 import jakarta.jms.Message;

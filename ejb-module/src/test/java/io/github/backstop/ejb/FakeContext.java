@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ejb;
 
-import io.github.backstop.requeue.FakeProvider;
+import io.github.backstop.requeue.jms.FakeProvider;
 import jakarta.jms.ConnectionFactory;
 import jakarta.transaction.Status;
 import jakarta.transaction.Synchronization;

@@ -4,8 +4,8 @@ package io.github.backstop.ejb;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.github.backstop.port.internal.privacy.Privacy;
-import io.github.backstop.requeue.FakeProvider;
+import io.github.backstop.common.privacy.Privacy;
+import io.github.backstop.requeue.jms.FakeProvider;
 import jakarta.jms.DeliveryMode;
 import jakarta.transaction.Status;
 import java.io.ByteArrayOutputStream;

@@ -3,7 +3,7 @@ package io.github.backstop.ejb;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.backstop.requeue.FakeProvider;
+import io.github.backstop.requeue.jms.FakeProvider;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
 import jakarta.jms.Topic;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra;
 
-import io.github.backstop.port.settings.InvalidPropertyException;
+import io.github.backstop.common.property.InvalidPropertyException;
 import io.github.backstop.ra.built.BuiltDelegate;
 import io.github.backstop.ra.config.ActivationBean;
 import io.github.backstop.ra.config.ActivationConfig;

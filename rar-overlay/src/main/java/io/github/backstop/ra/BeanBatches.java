@@ -1,17 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra;
 
-import static io.github.backstop.port.settings.PortProperties.MAXIMUM_MESSAGES;
+import static io.github.backstop.port.config.PortProperties.MAXIMUM_MESSAGES;
 import static io.github.backstop.ra.config.AdapterProperties.MAX_MESSAGES;
 
-import io.github.backstop.port.Activation;
-import io.github.backstop.port.internal.check.Finding;
-import io.github.backstop.port.internal.check.Rule;
-import io.github.backstop.port.settings.PortSettings;
-import io.github.backstop.port.settings.SettingSource;
+import io.github.backstop.common.property.SettingSource;
+import io.github.backstop.port.check.Finding;
+import io.github.backstop.port.check.Rule;
+import io.github.backstop.port.config.PortSettings;
 import io.github.backstop.ra.config.ActivationConfig;
-import io.github.backstop.ra.log.AdapterMessage;
 import io.github.backstop.ra.overlay.GatedEndpoint;
+import io.github.backstop.ra.support.AdapterMessage;
+import io.github.backstop.runtime.Activation;
 import jakarta.resource.ResourceException;
 import jakarta.resource.spi.endpoint.MessageEndpointFactory;
 import java.util.Optional;

@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra;
 
-import io.github.backstop.port.settings.InvalidPropertyException;
+import io.github.backstop.common.property.InvalidPropertyException;
 import io.github.backstop.ra.built.BuiltAdapter;
 import io.github.backstop.ra.built.BuiltDelegate;
 import io.github.backstop.ra.built.BuiltSpec;
 import io.github.backstop.ra.delegate.ActiveMqContext;
 import io.github.backstop.ra.delegate.DelegateSource;
-import io.github.backstop.ra.internal.ibm.IbmRoute;
+import io.github.backstop.ra.delegate.ibm.IbmRoute;
 import io.github.backstop.ra.xa.BranchCompleter;
 import jakarta.resource.ResourceException;
 import jakarta.resource.spi.ActivationSpec;

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra;
 
-import io.github.backstop.port.internal.platform.BeanName;
-import io.github.backstop.port.retention.StateFile;
-import io.github.backstop.port.settings.InvalidPropertyException;
-import io.github.backstop.port.settings.PortProperties;
+import io.github.backstop.common.property.InvalidPropertyException;
+import io.github.backstop.platform.BeanName;
+import io.github.backstop.port.config.PortProperties;
 import io.github.backstop.ra.config.ActivationConfig;
-import io.github.backstop.ra.internal.state.StateDirectory;
+import io.github.backstop.ra.support.StateDirectory;
+import io.github.backstop.runtime.retention.StateFile;
 import jakarta.resource.spi.endpoint.MessageEndpointFactory;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;

@@ -1,15 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra;
 
+import io.github.backstop.common.property.PropertyDefinition;
+import io.github.backstop.port.config.PortSettings;
 import io.github.backstop.port.explain.SituationProperties;
-import io.github.backstop.port.settings.PortSettings;
-import io.github.backstop.port.settings.PropertyDefinition;
+import io.github.backstop.ra.check.PortCheck;
+import io.github.backstop.ra.check.SubscriptionFindings;
 import io.github.backstop.ra.config.ActivationConfig;
-import io.github.backstop.ra.internal.check.PortCheck;
-import io.github.backstop.ra.internal.check.SubscriptionFindings;
-import io.github.backstop.ra.internal.ibm.IbmRoute;
-import io.github.backstop.ra.internal.ibm.OwnConnection;
-import io.github.backstop.ra.internal.members.GroupPort;
+import io.github.backstop.ra.delegate.ibm.IbmRoute;
+import io.github.backstop.ra.delegate.ibm.OwnConnection;
+import io.github.backstop.ra.members.GroupPort;
 import io.github.backstop.ra.mq.MqConnections;
 import io.github.backstop.ra.overlay.GatedEndpoint;
 import io.github.backstop.ra.requeue.SourceQueue;

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra;
 
-import io.github.backstop.port.internal.platform.BeanName;
-import io.github.backstop.port.internal.platform.PayaraInstance;
+import io.github.backstop.platform.BeanName;
+import io.github.backstop.platform.PayaraInstance;
 import jakarta.resource.spi.endpoint.MessageEndpointFactory;
 import java.util.Optional;
 

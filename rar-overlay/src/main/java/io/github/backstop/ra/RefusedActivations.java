@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra;
 
-import io.github.backstop.port.internal.fleet.RefusedPorts;
-import io.github.backstop.port.settings.InvalidPropertyException;
-import io.github.backstop.ra.log.AdapterMessage;
+import io.github.backstop.common.property.InvalidPropertyException;
+import io.github.backstop.port.status.RefusedPorts;
+import io.github.backstop.ra.support.AdapterMessage;
 import jakarta.resource.spi.ActivationSpec;
 import java.lang.management.ManagementFactory;
 import java.util.HashMap;

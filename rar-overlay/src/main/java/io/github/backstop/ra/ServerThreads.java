@@ -1,19 +1,19 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra;
 
-import io.github.backstop.port.PortScheduler;
-import io.github.backstop.port.PortWork;
-import io.github.backstop.port.internal.platform.PayaraInvocation;
-import io.github.backstop.port.internal.threads.DaemonThreads;
-import io.github.backstop.port.internal.threads.PortTime;
+import io.github.backstop.common.DaemonThreads;
+import io.github.backstop.platform.PayaraInvocation;
 import io.github.backstop.ra.delegate.BrokerWatches;
 import io.github.backstop.ra.inbound.FinderThreads;
-import io.github.backstop.ra.internal.lifecycle.LateDeliveries;
-import io.github.backstop.ra.internal.threads.AdapterTime;
-import io.github.backstop.ra.internal.threads.OwnThreads;
-import io.github.backstop.ra.internal.threads.QueuedWork;
+import io.github.backstop.ra.lifecycle.LateDeliveries;
 import io.github.backstop.ra.overlay.TimeLimits;
+import io.github.backstop.ra.support.AdapterTime;
+import io.github.backstop.ra.support.OwnThreads;
+import io.github.backstop.ra.support.QueuedWork;
 import io.github.backstop.ra.watch.QueueWatches;
+import io.github.backstop.runtime.PortScheduler;
+import io.github.backstop.runtime.PortTime;
+import io.github.backstop.runtime.PortWork;
 import jakarta.resource.spi.BootstrapContext;
 import jakarta.resource.spi.work.Work;
 import jakarta.resource.spi.work.WorkException;

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra;
 
-import io.github.backstop.port.internal.platform.Product;
-import io.github.backstop.port.settings.PortSettings;
-import io.github.backstop.port.settings.SettingsStore;
+import io.github.backstop.platform.Product;
+import io.github.backstop.port.config.PortSettings;
+import io.github.backstop.ra.check.DroppedProperties;
 import io.github.backstop.ra.config.ActivationConfig;
-import io.github.backstop.ra.internal.check.DroppedProperties;
+import io.github.backstop.runtime.SettingsStore;
 import java.util.Optional;
 import java.util.function.Supplier;
 

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra;
 
-import io.github.backstop.port.Delegate;
-import io.github.backstop.port.ListenerPort;
 import io.github.backstop.port.event.PortEventListener;
-import io.github.backstop.ra.internal.xa.UndecidedBranches;
+import io.github.backstop.ra.xa.UndecidedBranches;
+import io.github.backstop.runtime.Delegate;
+import io.github.backstop.runtime.ListenerPort;
 
 /**
  * A listener port with the beans that are bound to it: one, or several whose port has the same name, as in WebSphere. A

@@ -1,15 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra;
 
-import io.github.backstop.port.internal.fleet.FormerNames;
-import io.github.backstop.port.internal.platform.BeanName;
-import io.github.backstop.port.internal.platform.DeclaredBeans;
-import io.github.backstop.port.retention.LeftState;
-import io.github.backstop.port.retention.StateFile;
-import io.github.backstop.port.settings.InvalidPropertyException;
-import io.github.backstop.port.settings.PortProperties;
+import io.github.backstop.common.property.InvalidPropertyException;
+import io.github.backstop.platform.BeanName;
+import io.github.backstop.platform.DeclaredBeans;
+import io.github.backstop.port.config.PortProperties;
+import io.github.backstop.port.status.FormerNames;
 import io.github.backstop.ra.config.ActivationConfig;
 import io.github.backstop.ra.config.AdapterProperties;
+import io.github.backstop.runtime.retention.LeftState;
+import io.github.backstop.runtime.retention.StateFile;
 import jakarta.resource.spi.endpoint.MessageEndpointFactory;
 import java.io.IOException;
 import java.nio.file.Files;

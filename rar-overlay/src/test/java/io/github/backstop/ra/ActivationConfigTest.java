@@ -4,10 +4,10 @@ package io.github.backstop.ra;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.github.backstop.port.settings.InvalidPropertyException;
-import io.github.backstop.port.settings.PortProperties;
-import io.github.backstop.port.settings.PortSettings;
-import io.github.backstop.port.settings.SettingSource;
+import io.github.backstop.common.property.InvalidPropertyException;
+import io.github.backstop.common.property.SettingSource;
+import io.github.backstop.port.config.PortProperties;
+import io.github.backstop.port.config.PortSettings;
 import io.github.backstop.ra.config.ActivationConfig;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;

@@ -10,7 +10,7 @@ import io.github.backstop.ra.built.BuiltAdapter;
 import io.github.backstop.ra.built.BuiltSpec;
 import io.github.backstop.ra.delegate.FakeActivationSpec;
 import io.github.backstop.ra.delegate.FakeAdapter;
-import io.github.backstop.ra.internal.lifecycle.LeftBehind;
+import io.github.backstop.ra.lifecycle.LeftBehind;
 import io.github.backstop.ra.overlay.GatedEndpoint;
 import io.github.backstop.ra.server.Ports;
 import io.github.backstop.ra.server.TestBean;

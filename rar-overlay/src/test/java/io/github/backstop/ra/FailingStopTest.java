@@ -4,10 +4,10 @@ package io.github.backstop.ra;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.github.backstop.port.PortScheduler;
-import io.github.backstop.ra.internal.threads.AdapterTime;
 import io.github.backstop.ra.server.TestBean;
 import io.github.backstop.ra.server.TestServer;
+import io.github.backstop.ra.support.AdapterTime;
+import io.github.backstop.runtime.PortScheduler;
 import io.github.backstop.testing.FreePorts;
 import java.lang.management.ManagementFactory;
 import java.util.List;

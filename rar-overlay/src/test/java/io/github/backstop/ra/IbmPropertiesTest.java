@@ -3,7 +3,7 @@ package io.github.backstop.ra;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.backstop.port.settings.PropertyDefinition;
+import io.github.backstop.common.property.PropertyDefinition;
 import io.github.backstop.ra.config.IbmProperties;
 import io.github.backstop.ra.server.AdapterLog;
 import io.github.backstop.ra.server.TestBean;

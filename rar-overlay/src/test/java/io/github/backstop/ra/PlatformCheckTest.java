@@ -3,10 +3,10 @@ package io.github.backstop.ra;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.backstop.port.internal.platform.PlatformCheck;
-import io.github.backstop.port.internal.platform.PrivateName;
-import io.github.backstop.port.internal.platform.PrivateName.SeenFrom;
-import io.github.backstop.port.internal.platform.Product;
+import io.github.backstop.platform.PlatformCheck;
+import io.github.backstop.platform.PrivateName;
+import io.github.backstop.platform.PrivateName.SeenFrom;
+import io.github.backstop.platform.Product;
 import io.github.backstop.ra.delegate.ActiveMqContext;
 import io.github.backstop.ra.server.AdapterLog;
 import io.github.backstop.ra.server.TestBean;

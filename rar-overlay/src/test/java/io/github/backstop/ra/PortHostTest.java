@@ -7,8 +7,8 @@ import static org.awaitility.Awaitility.await;
 
 import com.ibm.mq.jakarta.jms.MQConnectionFactory;
 import com.ibm.msg.client.jakarta.wmq.WMQConstants;
+import io.github.backstop.common.property.InvalidPropertyException;
 import io.github.backstop.connector.TlsQueueManager;
-import io.github.backstop.port.settings.InvalidPropertyException;
 import io.github.backstop.qmgr.EmbeddedQueueManager;
 import io.github.backstop.ra.server.AdapterLog;
 import io.github.backstop.ra.server.Ports;

@@ -4,12 +4,12 @@ package io.github.backstop.ra;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.github.backstop.port.internal.platform.BeanName;
-import io.github.backstop.port.internal.platform.DeclaredBeans;
-import io.github.backstop.port.retention.LeftState;
-import io.github.backstop.port.retention.StateFile;
+import io.github.backstop.platform.BeanName;
+import io.github.backstop.platform.DeclaredBeans;
 import io.github.backstop.port.state.StoppedBy;
 import io.github.backstop.ra.server.TestNaming;
+import io.github.backstop.runtime.retention.LeftState;
+import io.github.backstop.runtime.retention.StateFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -4,7 +4,7 @@ package io.github.backstop.ra;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.github.backstop.port.settings.InvalidPropertyException;
+import io.github.backstop.common.property.InvalidPropertyException;
 import io.github.backstop.ra.config.ActivationConfig;
 import io.github.backstop.ra.config.SubscriptionSettings;
 import java.util.Map;

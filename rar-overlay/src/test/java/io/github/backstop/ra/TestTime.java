@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra;
 
-import io.github.backstop.port.PortScheduler;
-import io.github.backstop.ra.internal.threads.AdapterTime;
+import io.github.backstop.ra.support.AdapterTime;
+import io.github.backstop.runtime.PortScheduler;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;

@@ -16,15 +16,15 @@ import org.junit.jupiter.api.Test;
 /** Reads the main sources, and names the classes that get time or threads by themselves. */
 @Tag("slow")
 class TimeAndThreadsTest {
-    private static final String ADAPTER = "rar-overlay";
-    private static final String PORT = "libraries/listener-port";
-    private static final String FLEET = "libraries/fleet";
+    private static final String ADAPTER =
+            "rar-overlay libraries/common libraries/platform libraries/listener-port libraries/port-runtime";
+    private static final String CONSOLE = "console libraries/fleet";
 
     @Test
     void aPortAndItsConsumersUseTheAdaptersTime() throws IOException {
         assertThat(classesWith("System(\\.|::)(nanoTime|currentTimeMillis)|(Instant|Time)(\\.|::)now\\b|Clock\\.system"
                 + "|AdapterTime\\.SYSTEM|TimeLimits\\.completes|new ScheduledThreadPool|Executors\\.new\\w*Scheduled",
-                ADAPTER, PORT)).as("use Activation.time() or DeliveryLoop.time()").contains("PortTime").isSubsetOf(
+                ADAPTER)).as("use Activation.time() or DeliveryLoop.time()").contains("PortTime").isSubsetOf(
                 // the source, and where it is the default
                 "PortTime", "AdapterTime", "ServerThreads", "BackstopResourceAdapter", "PortHost", "QueueAccess",
                 "TimeLimits", "TimeLimitedDelegate",
@@ -47,20 +47,20 @@ class TimeAndThreadsTest {
     void threadsComeFromOneClass() throws IOException {
         String creates = "(?<!addShutdownHook\\()new Thread\\(|\\bThread::new|extends Thread\\b";
 
-        assertThat(classesWith(creates, ADAPTER, PORT, FLEET, "console")).containsExactly("DaemonThreads");
+        assertThat(classesWith(creates, ADAPTER, CONSOLE)).containsExactly("DaemonThreads");
         assertThat(classesWith(creates, "queue-manager")).containsExactly("QueueManagerThreads");
     }
 
     @Test
     void noStaticFieldCanBeSetFromOutside() throws IOException {
-        assertThat(classesWith("(?m)^ +(public |protected )?static (?!final )[^({=;]*[=;]", ADAPTER, PORT, "console",
-                FLEET, "queue-manager")).isEmpty();
+        assertThat(classesWith("(?m)^ +(public |protected )?static (?!final )[^({=;]*[=;]", ADAPTER, CONSOLE,
+                "queue-manager")).isEmpty();
     }
 
     private static List<String> classesWith(String regex, String... modules) throws IOException {
         Pattern pattern = Pattern.compile(regex);
         List<String> found = new ArrayList<>();
-        for (String module : modules) {
+        for (String module : String.join(" ", modules).split(" ")) {
             try (Stream<Path> files = Files.walk(Path.of("..", module, "src/main/java"))) {
                 for (Path file : files.filter(Files::isRegularFile).toList()) {
                     if (pattern.matcher(Files.readString(file)).find()) {

@@ -13,7 +13,7 @@ import io.github.backstop.console.failures.FailedMessages;
 import io.github.backstop.console.failures.JobState;
 import io.github.backstop.console.failures.SearchProgress;
 import io.github.backstop.console.failures.SearchResult;
-import io.github.backstop.fleet.internal.member.Fleet;
+import io.github.backstop.fleet.member.Fleet;
 import io.github.backstop.ra.BackstopActivationSpec;
 import jakarta.resource.ResourceException;
 import java.io.IOException;

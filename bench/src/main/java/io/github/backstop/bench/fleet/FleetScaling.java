@@ -7,7 +7,7 @@ import io.github.backstop.bench.report.Section;
 import io.github.backstop.bench.report.Table;
 import io.github.backstop.bench.suite.Benchmark;
 import io.github.backstop.bench.suite.Setting;
-import io.github.backstop.fleet.internal.member.Fleet;
+import io.github.backstop.fleet.member.Fleet;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.bench.fleet;
 
-import io.github.backstop.fleet.internal.journal.Sql;
+import io.github.backstop.fleet.journal.Sql;
 import io.github.backstop.testing.database.DatabaseProduct;
 import io.github.backstop.testing.database.DatabaseServer;
 import java.io.IOException;

@@ -5,7 +5,7 @@ import io.github.backstop.console.api.http.Accepts;
 import io.github.backstop.console.api.http.ValueRule;
 import io.github.backstop.console.check.Check;
 import io.github.backstop.console.check.CheckReport;
-import io.github.backstop.fleet.internal.member.Fleet;
+import io.github.backstop.fleet.member.Fleet;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.DefaultValue;

@@ -4,10 +4,10 @@ package io.github.backstop.console.api;
 import io.github.backstop.console.api.http.ProgressHeaders;
 import io.github.backstop.console.text.RefusedRequestException;
 import io.github.backstop.console.text.Wording;
-import io.github.backstop.fleet.internal.member.Fleet;
-import io.github.backstop.fleet.internal.member.FleetServer;
-import io.github.backstop.fleet.internal.member.FleetView;
-import io.github.backstop.fleet.internal.ports.PortCommand;
+import io.github.backstop.fleet.member.Fleet;
+import io.github.backstop.fleet.member.FleetServer;
+import io.github.backstop.fleet.member.FleetView;
+import io.github.backstop.fleet.ports.PortCommand;
 import java.util.Locale;
 
 /** Behind a proxy, a caller cannot tell which server it has reached. So answers name it, and actions need a scope. */

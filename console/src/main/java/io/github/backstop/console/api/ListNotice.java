@@ -2,8 +2,8 @@
 package io.github.backstop.console.api;
 
 import io.github.backstop.console.api.http.ProgressHeaders;
-import io.github.backstop.fleet.internal.ports.PortSignals;
-import io.github.backstop.fleet.internal.ports.QueueSignal;
+import io.github.backstop.fleet.ports.PortSignals;
+import io.github.backstop.fleet.ports.QueueSignal;
 import java.util.Locale;
 import java.util.Optional;
 

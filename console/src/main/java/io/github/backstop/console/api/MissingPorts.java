@@ -3,12 +3,12 @@ package io.github.backstop.console.api;
 
 import io.github.backstop.console.api.http.ProgressHeaders;
 import io.github.backstop.console.security.Caller;
-import io.github.backstop.fleet.internal.jmx.NoSuchPortException;
-import io.github.backstop.fleet.internal.member.Diagnoses;
-import io.github.backstop.fleet.internal.member.Diagnosis;
-import io.github.backstop.fleet.internal.member.Fleet;
-import io.github.backstop.fleet.internal.member.FleetPort;
-import io.github.backstop.fleet.internal.member.FleetView;
+import io.github.backstop.fleet.member.Diagnoses;
+import io.github.backstop.fleet.member.Diagnosis;
+import io.github.backstop.fleet.member.Fleet;
+import io.github.backstop.fleet.member.FleetPort;
+import io.github.backstop.fleet.member.FleetView;
+import io.github.backstop.fleet.ports.NoSuchPortException;
 import java.util.List;
 import java.util.function.Supplier;
 

@@ -3,7 +3,7 @@ package io.github.backstop.console.api;
 
 import io.github.backstop.console.api.http.PortAudit;
 import io.github.backstop.console.api.model.Message;
-import io.github.backstop.fleet.internal.ports.Ports;
+import io.github.backstop.fleet.ports.Ports;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.servlet.http.HttpServletRequest;

@@ -3,7 +3,7 @@ package io.github.backstop.console.api;
 
 import io.github.backstop.console.text.InvalidRequestException;
 import io.github.backstop.console.text.Wording;
-import io.github.backstop.fleet.internal.jmx.PortRefusedException;
+import io.github.backstop.fleet.ports.PortRefusedException;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;

@@ -6,7 +6,7 @@ import io.github.backstop.console.api.http.ParameterCheck;
 import io.github.backstop.console.api.http.ValueRule;
 import io.github.backstop.console.api.model.SearchAnswer;
 import io.github.backstop.console.failures.FailedMessages;
-import io.github.backstop.fleet.internal.member.Fleet;
+import io.github.backstop.fleet.member.Fleet;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.servlet.http.HttpServletRequest;

@@ -9,7 +9,7 @@ import io.github.backstop.console.failures.MessageQuery;
 import io.github.backstop.console.failures.Selection;
 import io.github.backstop.console.text.InvalidRequestException;
 import io.github.backstop.console.text.Wording;
-import io.github.backstop.fleet.internal.member.Fleet;
+import io.github.backstop.fleet.member.Fleet;
 import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.QueryParam;
 import java.time.Instant;

@@ -3,8 +3,8 @@ package io.github.backstop.console.api;
 
 import io.github.backstop.console.text.InvalidRequestException;
 import io.github.backstop.console.text.Wording;
-import io.github.backstop.fleet.internal.jmx.PortRefusedException;
-import io.github.backstop.fleet.internal.queues.MessageContent;
+import io.github.backstop.fleet.ports.PortRefusedException;
+import io.github.backstop.fleet.queues.MessageContent;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;

@@ -3,6 +3,7 @@ package io.github.backstop.console.api;
 
 import static io.github.backstop.console.text.Wording.parameter;
 
+import io.github.backstop.common.privacy.ViewerLimit;
 import io.github.backstop.console.api.http.Accepts;
 import io.github.backstop.console.api.http.ParameterCheck;
 import io.github.backstop.console.api.http.PortAudit;
@@ -13,9 +14,8 @@ import io.github.backstop.console.retrying.RetryingMessages;
 import io.github.backstop.console.security.Caller;
 import io.github.backstop.console.text.InvalidRequestException;
 import io.github.backstop.console.text.Wording;
-import io.github.backstop.fleet.internal.member.Fleet;
-import io.github.backstop.fleet.internal.ports.WaitingList;
-import io.github.backstop.port.internal.privacy.ViewerLimit;
+import io.github.backstop.fleet.member.Fleet;
+import io.github.backstop.fleet.ports.WaitingList;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.servlet.http.HttpServletRequest;

@@ -3,10 +3,10 @@ package io.github.backstop.console.api;
 
 import io.github.backstop.console.api.model.Message;
 import io.github.backstop.console.failures.Requester;
-import io.github.backstop.fleet.internal.jmx.PortRefusedException;
-import io.github.backstop.fleet.internal.journal.Journal;
-import io.github.backstop.fleet.internal.journal.OperatorAction;
-import io.github.backstop.fleet.internal.watch.WebhookProbe;
+import io.github.backstop.fleet.journal.Journal;
+import io.github.backstop.fleet.journal.OperatorAction;
+import io.github.backstop.fleet.ports.PortRefusedException;
+import io.github.backstop.fleet.watch.WebhookProbe;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.servlet.http.HttpServletRequest;

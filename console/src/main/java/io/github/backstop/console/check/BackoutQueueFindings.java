@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.console.check;
 
-import io.github.backstop.fleet.internal.ports.PortSignals;
-import io.github.backstop.fleet.internal.ports.QueueSignal;
-import io.github.backstop.port.internal.check.Finding;
-import io.github.backstop.port.internal.check.Rule;
+import io.github.backstop.fleet.ports.PortSignals;
+import io.github.backstop.fleet.ports.QueueSignal;
+import io.github.backstop.port.check.Finding;
+import io.github.backstop.port.check.Rule;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;

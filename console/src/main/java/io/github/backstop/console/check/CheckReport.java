@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.console.check;
 
-import io.github.backstop.fleet.internal.member.FleetServer;
-import io.github.backstop.fleet.internal.member.Releases;
-import io.github.backstop.port.internal.check.Finding;
-import io.github.backstop.port.internal.check.Finding.Severity;
-import io.github.backstop.port.text.SafeText;
+import io.github.backstop.common.log.SafeText;
+import io.github.backstop.fleet.member.FleetServer;
+import io.github.backstop.fleet.member.Releases;
+import io.github.backstop.port.check.Finding;
+import io.github.backstop.port.check.Finding.Severity;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

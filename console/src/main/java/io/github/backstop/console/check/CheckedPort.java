@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.console.check;
 
-import io.github.backstop.fleet.internal.member.FleetServer;
+import io.github.backstop.fleet.member.FleetServer;
 
 /** A port on one server. */
 record CheckedPort(String name, FleetServer server) {

@@ -2,7 +2,7 @@
 package io.github.backstop.console.check;
 
 import io.github.backstop.console.check.CheckReport.CheckFinding;
-import io.github.backstop.port.internal.check.PortFindings;
+import io.github.backstop.port.check.PortFindings;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,15 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.console.check;
 
-import io.github.backstop.fleet.internal.member.FleetServer;
-import io.github.backstop.fleet.internal.member.Releases;
-import io.github.backstop.port.internal.check.Finding;
-import io.github.backstop.port.internal.check.NodeId;
-import io.github.backstop.port.internal.check.Rule;
-import io.github.backstop.port.internal.check.ServerFindings;
-import io.github.backstop.port.settings.PortProperties;
-import io.github.backstop.port.settings.PropertyDefinition;
-import io.github.backstop.port.settings.PropertyDefinition.Need;
+import io.github.backstop.common.property.PropertyDefinition;
+import io.github.backstop.common.property.PropertyDefinition.Need;
+import io.github.backstop.fleet.member.FleetServer;
+import io.github.backstop.fleet.member.Releases;
+import io.github.backstop.port.check.Finding;
+import io.github.backstop.port.check.NodeId;
+import io.github.backstop.port.check.Rule;
+import io.github.backstop.port.check.ServerFindings;
+import io.github.backstop.port.config.PortProperties;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;

@@ -1,19 +1,19 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.console.check;
 
-import io.github.backstop.fleet.internal.member.Diagnoses;
-import io.github.backstop.fleet.internal.member.Diagnosis;
-import io.github.backstop.fleet.internal.member.Fleet;
-import io.github.backstop.fleet.internal.member.FleetPort;
-import io.github.backstop.fleet.internal.member.FleetServer;
-import io.github.backstop.fleet.internal.member.FleetView;
-import io.github.backstop.fleet.internal.member.GoneServers;
-import io.github.backstop.fleet.internal.member.PortCondition;
-import io.github.backstop.fleet.internal.member.ServerPort;
-import io.github.backstop.port.internal.check.Finding;
-import io.github.backstop.port.internal.check.Rule;
-import io.github.backstop.port.internal.status.Condition;
-import io.github.backstop.port.internal.status.PortStatus.Stopper;
+import io.github.backstop.fleet.member.Diagnoses;
+import io.github.backstop.fleet.member.Diagnosis;
+import io.github.backstop.fleet.member.Fleet;
+import io.github.backstop.fleet.member.FleetPort;
+import io.github.backstop.fleet.member.FleetServer;
+import io.github.backstop.fleet.member.FleetView;
+import io.github.backstop.fleet.member.GoneServers;
+import io.github.backstop.fleet.member.PortCondition;
+import io.github.backstop.fleet.member.ServerPort;
+import io.github.backstop.port.check.Finding;
+import io.github.backstop.port.check.Rule;
+import io.github.backstop.port.status.Condition;
+import io.github.backstop.port.status.PortStatus.Stopper;
 import java.util.ArrayList;
 import java.util.List;
 

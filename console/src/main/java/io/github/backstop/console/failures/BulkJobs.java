@@ -3,7 +3,7 @@ package io.github.backstop.console.failures;
 
 import io.github.backstop.console.deadletters.RedriveSelection;
 import io.github.backstop.console.deadletters.RedriveWish;
-import io.github.backstop.fleet.internal.queues.MessageContent;
+import io.github.backstop.fleet.queues.MessageContent;
 import java.time.Duration;
 import java.util.function.Consumer;
 

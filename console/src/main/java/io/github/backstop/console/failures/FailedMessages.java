@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.console.failures;
 
-import io.github.backstop.fleet.internal.member.Fleet;
-import io.github.backstop.port.internal.cause.Variant;
+import io.github.backstop.fleet.member.Fleet;
+import io.github.backstop.port.failure.Variant;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.console.failures;
 
-import io.github.backstop.port.internal.cause.Cause;
+import io.github.backstop.port.failure.Cause;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;

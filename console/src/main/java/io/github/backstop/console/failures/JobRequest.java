@@ -5,7 +5,7 @@ import static io.github.backstop.console.text.Wording.parameter;
 
 import io.github.backstop.console.text.InvalidRequestException;
 import io.github.backstop.console.text.Wording;
-import io.github.backstop.fleet.internal.queues.Action;
+import io.github.backstop.fleet.queues.Action;
 
 /**
  * What a bulk job is to do.

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.console.failures;
 
-import io.github.backstop.fleet.internal.queues.MessageContent;
+import io.github.backstop.fleet.queues.MessageContent;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.function.Consumer;

@@ -2,9 +2,9 @@
 package io.github.backstop.console.membership;
 
 import io.github.backstop.console.pages.html.ConsoleVersion;
-import io.github.backstop.fleet.internal.journal.Journal;
-import io.github.backstop.fleet.internal.member.Fleet;
-import io.github.backstop.fleet.internal.ports.Ports;
+import io.github.backstop.fleet.journal.Journal;
+import io.github.backstop.fleet.member.Fleet;
+import io.github.backstop.fleet.ports.Ports;
 import jakarta.annotation.PostConstruct;
 import jakarta.annotation.PreDestroy;
 import jakarta.enterprise.context.ApplicationScoped;

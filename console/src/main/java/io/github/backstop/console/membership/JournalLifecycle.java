@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.console.membership;
 
-import io.github.backstop.fleet.internal.journal.Journal;
-import io.github.backstop.port.internal.environment.ServerProperties;
+import io.github.backstop.common.ServerProperties;
+import io.github.backstop.fleet.journal.Journal;
 import jakarta.annotation.PostConstruct;
 import jakarta.annotation.PreDestroy;
 import jakarta.annotation.Priority;

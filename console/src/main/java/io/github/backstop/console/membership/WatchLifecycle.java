@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.console.membership;
 
-import io.github.backstop.fleet.internal.journal.Journal;
-import io.github.backstop.fleet.internal.member.Fleet;
-import io.github.backstop.fleet.internal.ports.PortActivity;
-import io.github.backstop.fleet.internal.watch.Watch;
-import io.github.backstop.fleet.internal.watch.WatchSettings;
-import io.github.backstop.fleet.internal.watch.WebhookProbe;
+import io.github.backstop.fleet.journal.Journal;
+import io.github.backstop.fleet.member.Fleet;
+import io.github.backstop.fleet.ports.PortActivity;
+import io.github.backstop.fleet.watch.Watch;
+import io.github.backstop.fleet.watch.WatchSettings;
+import io.github.backstop.fleet.watch.WebhookProbe;
 import jakarta.annotation.PostConstruct;
 import jakarta.annotation.PreDestroy;
 import jakarta.enterprise.context.ApplicationScoped;

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.console.privacy;
 
-import io.github.backstop.port.internal.privacy.Privacy;
-import io.github.backstop.port.internal.privacy.ViewerLimit;
+import io.github.backstop.common.privacy.Privacy;
+import io.github.backstop.common.privacy.ViewerLimit;
 import jakarta.json.JsonString;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Method;

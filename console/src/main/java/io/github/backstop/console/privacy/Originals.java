@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.console.privacy;
 
-import io.github.backstop.port.internal.privacy.Privacy;
+import io.github.backstop.common.privacy.Privacy;
 
 /** Guards the actions that need a message exactly as it is. A masked export would be imported as a damaged message. */
 public final class Originals {

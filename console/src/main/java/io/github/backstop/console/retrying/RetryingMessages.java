@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.console.retrying;
 
-import io.github.backstop.fleet.internal.jmx.PortRefusedException;
-import io.github.backstop.fleet.internal.journal.JournalUnavailableException;
-import io.github.backstop.fleet.internal.member.Fleet;
-import io.github.backstop.fleet.internal.member.FleetPort;
-import io.github.backstop.fleet.internal.member.FleetView;
-import io.github.backstop.fleet.internal.member.ServerPort;
-import io.github.backstop.fleet.internal.ports.Ports;
-import io.github.backstop.port.internal.log.Counted;
+import io.github.backstop.common.log.Counted;
+import io.github.backstop.fleet.journal.JournalUnavailableException;
+import io.github.backstop.fleet.member.Fleet;
+import io.github.backstop.fleet.member.FleetPort;
+import io.github.backstop.fleet.member.FleetView;
+import io.github.backstop.fleet.member.ServerPort;
+import io.github.backstop.fleet.ports.PortRefusedException;
+import io.github.backstop.fleet.ports.Ports;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

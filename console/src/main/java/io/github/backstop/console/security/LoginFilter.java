@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.console.security;
 
+import io.github.backstop.common.ServerProperties;
 import io.github.backstop.console.log.ConsoleMessage;
 import io.github.backstop.console.security.oidc.ProviderUnavailableException;
 import io.github.backstop.console.text.Audience;
 import io.github.backstop.console.text.Wording;
 import io.github.backstop.console.web.ApiAnswer;
-import io.github.backstop.fleet.internal.journal.Journal;
-import io.github.backstop.port.internal.environment.ServerProperties;
+import io.github.backstop.fleet.journal.Journal;
 import jakarta.enterprise.inject.spi.CDI;
 import jakarta.inject.Inject;
 import jakarta.servlet.FilterChain;

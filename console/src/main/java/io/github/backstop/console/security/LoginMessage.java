@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.console.security;
 
-import io.github.backstop.port.internal.log.LogMessage;
+import io.github.backstop.common.log.LogMessage;
 
 /** What single sign-on, roles by port and shared logins log. */
 final class LoginMessage {

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.console.security;
 
-import io.github.backstop.fleet.internal.journal.JournalUnavailableException;
-import io.github.backstop.fleet.internal.journal.LoginTable;
-import io.github.backstop.fleet.internal.journal.LoginTable.Row;
-import io.github.backstop.port.internal.threads.DaemonThreads;
+import io.github.backstop.common.DaemonThreads;
+import io.github.backstop.fleet.journal.JournalUnavailableException;
+import io.github.backstop.fleet.journal.LoginTable;
+import io.github.backstop.fleet.journal.LoginTable.Row;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;

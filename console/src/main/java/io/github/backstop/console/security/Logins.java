@@ -2,7 +2,7 @@
 package io.github.backstop.console.security;
 
 import io.github.backstop.console.security.oidc.IdentityProvider;
-import io.github.backstop.fleet.internal.journal.Journal;
+import io.github.backstop.fleet.journal.Journal;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.time.InstantSource;

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.console.security;
 
+import io.github.backstop.common.ServerProperties;
 import io.github.backstop.console.log.ConsoleMessage;
-import io.github.backstop.port.internal.environment.ServerProperties;
 import jakarta.servlet.http.HttpServletRequest;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.console.security;
 
-import io.github.backstop.port.internal.platform.PrivateName;
+import io.github.backstop.platform.PrivateName;
 import jakarta.servlet.ServletException;
 import jakarta.servlet.http.HttpServletRequest;
 import java.security.Principal;

@@ -3,9 +3,9 @@ package io.github.backstop.console.security;
 
 import io.github.backstop.console.security.realm.PayaraUsers;
 import io.github.backstop.console.security.realm.RealmUnavailableException;
-import io.github.backstop.port.internal.platform.PayaraRealm;
-import io.github.backstop.port.internal.platform.PrivateName.SeenFrom;
-import io.github.backstop.port.internal.platform.Product;
+import io.github.backstop.platform.PayaraRealm;
+import io.github.backstop.platform.PrivateName.SeenFrom;
+import io.github.backstop.platform.Product;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.lang.reflect.Method;

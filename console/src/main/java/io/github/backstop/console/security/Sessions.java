@@ -3,7 +3,7 @@ package io.github.backstop.console.security;
 
 import io.github.backstop.console.security.oidc.LoginRefusedException;
 import io.github.backstop.console.security.oidc.ProviderUnavailableException;
-import io.github.backstop.fleet.internal.journal.LoginTable.Row;
+import io.github.backstop.fleet.journal.LoginTable.Row;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;

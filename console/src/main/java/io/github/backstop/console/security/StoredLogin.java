@@ -9,7 +9,7 @@ import com.nimbusds.jose.crypto.DirectDecrypter;
 import com.nimbusds.jose.crypto.DirectEncrypter;
 import com.nimbusds.jwt.EncryptedJWT;
 import com.nimbusds.jwt.JWTClaimsSet;
-import io.github.backstop.fleet.internal.journal.LoginTable;
+import io.github.backstop.fleet.journal.LoginTable;
 import java.text.ParseException;
 import java.time.Duration;
 import java.time.Instant;

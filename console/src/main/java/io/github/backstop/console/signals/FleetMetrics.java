@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.console.signals;
 
-import io.github.backstop.fleet.internal.member.Fleet;
-import io.github.backstop.fleet.internal.member.FleetPort;
-import io.github.backstop.fleet.internal.member.FleetView;
-import io.github.backstop.fleet.internal.ports.PortView;
+import io.github.backstop.fleet.member.Fleet;
+import io.github.backstop.fleet.member.FleetPort;
+import io.github.backstop.fleet.member.FleetView;
+import io.github.backstop.fleet.ports.PortView;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;

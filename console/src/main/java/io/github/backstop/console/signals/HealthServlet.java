@@ -1,19 +1,19 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.console.signals;
 
+import io.github.backstop.common.log.LogMessage;
+import io.github.backstop.common.privacy.ViewerLimit;
 import io.github.backstop.console.security.Caller;
 import io.github.backstop.console.security.ConsoleSession;
 import io.github.backstop.console.security.PortRoles;
 import io.github.backstop.console.web.ApiAnswer;
-import io.github.backstop.fleet.internal.member.Fleet;
-import io.github.backstop.fleet.internal.ports.PendingTransactions;
-import io.github.backstop.fleet.internal.ports.PortView;
-import io.github.backstop.fleet.internal.ports.Ports;
-import io.github.backstop.port.internal.log.LogMessage;
-import io.github.backstop.port.internal.privacy.ViewerLimit;
-import io.github.backstop.port.internal.recovery.AwaitedResource;
-import io.github.backstop.port.internal.status.Condition;
-import io.github.backstop.port.internal.status.PortStatus.State;
+import io.github.backstop.fleet.member.Fleet;
+import io.github.backstop.fleet.ports.PendingTransactions;
+import io.github.backstop.fleet.ports.PortView;
+import io.github.backstop.fleet.ports.Ports;
+import io.github.backstop.platform.recovery.AwaitedResource;
+import io.github.backstop.port.status.Condition;
+import io.github.backstop.port.status.PortStatus.State;
 import jakarta.inject.Inject;
 import jakarta.json.Json;
 import jakarta.json.JsonArrayBuilder;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.console.signals;
 
-import io.github.backstop.fleet.internal.journal.JournalStatus;
+import io.github.backstop.fleet.journal.JournalStatus;
 import java.util.Map;
 
 /** Whether the failure journal keeps up. */

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.console.signals;
 
-import io.github.backstop.fleet.internal.ports.DeliveryFigures;
-import io.github.backstop.fleet.internal.ports.PendingTransactions;
-import io.github.backstop.fleet.internal.ports.PortSignals;
-import io.github.backstop.fleet.internal.ports.PortView;
-import io.github.backstop.port.internal.recovery.AwaitedResource;
+import io.github.backstop.fleet.ports.DeliveryFigures;
+import io.github.backstop.fleet.ports.PendingTransactions;
+import io.github.backstop.fleet.ports.PortSignals;
+import io.github.backstop.fleet.ports.PortView;
+import io.github.backstop.platform.recovery.AwaitedResource;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.console.signals;
 
-import io.github.backstop.port.internal.database.PartialCommits;
+import io.github.backstop.platform.recovery.PartialCommits;
 import java.util.Map;
 
 /** The metrics of transactions that may have committed only in part. */

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.console.signals;
 
-import io.github.backstop.fleet.internal.member.Fleet;
-import io.github.backstop.fleet.internal.ports.PortView;
-import io.github.backstop.fleet.internal.ports.Ports;
+import io.github.backstop.fleet.member.Fleet;
+import io.github.backstop.fleet.ports.PortView;
+import io.github.backstop.fleet.ports.Ports;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;

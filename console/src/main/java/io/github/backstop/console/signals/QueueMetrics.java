@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.console.signals;
 
-import io.github.backstop.fleet.internal.ports.PortSignals;
-import io.github.backstop.fleet.internal.ports.QueueSignal;
+import io.github.backstop.fleet.ports.PortSignals;
+import io.github.backstop.fleet.ports.QueueSignal;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.console.text;
 
+import io.github.backstop.common.log.SafeText;
 import io.github.backstop.formats.internal.TextCut;
-import io.github.backstop.port.text.SafeText;
 import jakarta.json.JsonArray;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonString;

@@ -4,7 +4,7 @@ package io.github.backstop.console.web;
 import io.github.backstop.console.text.Audience;
 import io.github.backstop.console.text.PlainText;
 import io.github.backstop.console.text.Wording;
-import io.github.backstop.fleet.internal.text.ShortText;
+import io.github.backstop.fleet.text.ShortText;
 import jakarta.json.Json;
 import jakarta.json.JsonObject;
 import jakarta.servlet.http.HttpServletRequest;

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.github.backstop.console.api.http.ProgressHeaders;
 import io.github.backstop.console.testing.FakeDeadLetters;
 import io.github.backstop.console.testing.Http;
-import io.github.backstop.fleet.internal.jmx.PortRefusedException;
+import io.github.backstop.fleet.ports.PortRefusedException;
 import jakarta.json.JsonObject;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;

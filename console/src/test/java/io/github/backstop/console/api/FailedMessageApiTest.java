@@ -7,7 +7,7 @@ import io.github.backstop.console.api.http.ProgressHeaders;
 import io.github.backstop.console.failures.JobState;
 import io.github.backstop.console.testing.FakeDeadLetters;
 import io.github.backstop.console.testing.Http;
-import io.github.backstop.fleet.internal.journal.OperatorAction;
+import io.github.backstop.fleet.journal.OperatorAction;
 import java.nio.charset.Charset;
 import java.util.List;
 import org.junit.jupiter.api.Test;

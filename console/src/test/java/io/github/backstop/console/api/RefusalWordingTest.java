@@ -7,7 +7,7 @@ import io.github.backstop.console.api.http.DeclaredParameter;
 import io.github.backstop.console.testing.Http;
 import io.github.backstop.console.text.Audience;
 import io.github.backstop.console.text.Wording;
-import io.github.backstop.fleet.internal.jmx.PortRefusedException;
+import io.github.backstop.fleet.ports.PortRefusedException;
 import java.io.IOException;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;

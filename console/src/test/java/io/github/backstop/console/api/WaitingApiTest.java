@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.github.backstop.console.testing.FakePort;
 import io.github.backstop.console.testing.Http;
-import io.github.backstop.fleet.internal.ports.Ports;
+import io.github.backstop.fleet.ports.Ports;
 import java.time.Instant;
 import java.util.Map;
 import javax.management.ObjectName;

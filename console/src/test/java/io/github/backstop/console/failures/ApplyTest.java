@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.github.backstop.console.testing.Http;
-import io.github.backstop.port.internal.status.Condition;
 import io.github.backstop.port.management.OpenWaitingMessage;
+import io.github.backstop.port.status.Condition;
 import io.github.backstop.ra.BackstopListenerPort;
 import io.github.backstop.ra.server.TestNaming;
 import java.util.List;

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatNoException;
 
 import com.ibm.mq.MQMessage;
-import io.github.backstop.fleet.internal.journal.HistoryQuery;
-import io.github.backstop.fleet.internal.journal.JournalEntry;
-import io.github.backstop.fleet.internal.member.TestServer;
+import io.github.backstop.fleet.journal.HistoryQuery;
+import io.github.backstop.fleet.journal.JournalEntry;
+import io.github.backstop.fleet.member.TestServer;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;

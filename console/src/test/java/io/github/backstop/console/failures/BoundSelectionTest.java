@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.console.failures;
 
-import static io.github.backstop.fleet.internal.queues.Action.DELETE;
-import static io.github.backstop.fleet.internal.queues.Action.MOVE;
-import static io.github.backstop.fleet.internal.queues.Action.RESEND;
+import static io.github.backstop.fleet.queues.Action.DELETE;
+import static io.github.backstop.fleet.queues.Action.MOVE;
+import static io.github.backstop.fleet.queues.Action.RESEND;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.github.backstop.fleet.internal.queues.Action;
+import io.github.backstop.fleet.queues.Action;
 import java.io.ByteArrayOutputStream;
 import java.time.Duration;
 import java.util.List;

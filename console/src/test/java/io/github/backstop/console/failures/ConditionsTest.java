@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.ibm.mq.constants.CMQC;
 import io.github.backstop.console.signals.Scrapes;
-import io.github.backstop.port.internal.recovery.RecoveryWait;
-import io.github.backstop.port.internal.status.Condition;
+import io.github.backstop.platform.recovery.RecoveryWait;
+import io.github.backstop.port.status.Condition;
 import io.github.backstop.spring.internal.Actuator;
 import jakarta.resource.ResourceException;
 import java.nio.file.Files;

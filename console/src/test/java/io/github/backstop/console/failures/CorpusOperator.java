@@ -5,7 +5,7 @@ import static io.github.backstop.console.failures.Incident.OPERATOR;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.backstop.dlq.QueueWork;
-import io.github.backstop.fleet.internal.queues.Action;
+import io.github.backstop.fleet.queues.Action;
 import io.github.backstop.testing.corpus.Failure;
 import io.github.backstop.testing.corpus.Order;
 import java.io.ByteArrayInputStream;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.github.backstop.console.signals.Scrapes;
-import io.github.backstop.port.internal.status.Condition;
+import io.github.backstop.port.status.Condition;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Tag;

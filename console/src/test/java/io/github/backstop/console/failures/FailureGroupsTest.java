@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 import static org.awaitility.Awaitility.await;
 
-import io.github.backstop.fleet.internal.journal.JournalEntries;
-import io.github.backstop.fleet.internal.journal.MessageKey;
-import io.github.backstop.fleet.internal.queues.Action;
-import io.github.backstop.port.policy.FailureCause;
+import io.github.backstop.fleet.journal.JournalEntries;
+import io.github.backstop.fleet.journal.MessageKey;
+import io.github.backstop.fleet.queues.Action;
+import io.github.backstop.port.failure.FailureCause;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;

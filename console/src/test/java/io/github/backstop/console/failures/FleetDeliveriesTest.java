@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.github.backstop.console.testing.FakePort;
-import io.github.backstop.fleet.internal.member.Fleet;
-import io.github.backstop.fleet.internal.member.FleetMXBean;
-import io.github.backstop.fleet.internal.member.TestServer;
-import io.github.backstop.fleet.internal.ports.PortCommand;
-import io.github.backstop.fleet.internal.ports.Ports;
+import io.github.backstop.fleet.member.Fleet;
+import io.github.backstop.fleet.member.FleetMXBean;
+import io.github.backstop.fleet.member.TestServer;
+import io.github.backstop.fleet.ports.PortCommand;
+import io.github.backstop.fleet.ports.Ports;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.Hashtable;

@@ -3,10 +3,10 @@ package io.github.backstop.console.failures;
 
 import static org.awaitility.Awaitility.await;
 
-import io.github.backstop.fleet.internal.journal.Journal;
-import io.github.backstop.fleet.internal.journal.SharedPostgres;
-import io.github.backstop.fleet.internal.member.Fleet;
-import io.github.backstop.fleet.internal.member.TestServer;
+import io.github.backstop.fleet.journal.Journal;
+import io.github.backstop.fleet.journal.SharedPostgres;
+import io.github.backstop.fleet.member.Fleet;
+import io.github.backstop.fleet.member.TestServer;
 import java.nio.file.Path;
 import javax.management.MBeanServer;
 import javax.management.MBeanServerFactory;

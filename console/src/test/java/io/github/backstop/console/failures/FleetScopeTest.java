@@ -4,10 +4,10 @@ package io.github.backstop.console.failures;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.github.backstop.fleet.internal.journal.OperatorAction;
-import io.github.backstop.fleet.internal.member.TestServer;
-import io.github.backstop.fleet.internal.queues.PortDirectory;
-import io.github.backstop.fleet.internal.queues.SessionGroup;
+import io.github.backstop.fleet.journal.OperatorAction;
+import io.github.backstop.fleet.member.TestServer;
+import io.github.backstop.fleet.queues.PortDirectory;
+import io.github.backstop.fleet.queues.SessionGroup;
 import java.lang.reflect.Proxy;
 import java.util.List;
 import java.util.Set;

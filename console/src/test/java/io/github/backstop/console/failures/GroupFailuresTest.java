@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.console.failures;
 
-import static io.github.backstop.fleet.internal.queues.Action.DELETE;
-import static io.github.backstop.fleet.internal.queues.Action.RESEND;
+import static io.github.backstop.fleet.queues.Action.DELETE;
+import static io.github.backstop.fleet.queues.Action.RESEND;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.ibm.mq.MQException;
-import io.github.backstop.fleet.internal.ports.MemberView;
+import io.github.backstop.fleet.ports.MemberView;
 import io.github.backstop.port.management.ListenerPortMXBean;
 import io.github.backstop.qmgr.EmbeddedQueueManager;
 import io.github.backstop.ra.server.Ports;

@@ -6,8 +6,8 @@ import static org.awaitility.Awaitility.await;
 
 import io.github.backstop.console.pages.failure.MessagePages;
 import io.github.backstop.console.testing.Http;
-import io.github.backstop.fleet.internal.member.TestServer;
-import io.github.backstop.fleet.internal.queues.Action;
+import io.github.backstop.fleet.member.TestServer;
+import io.github.backstop.fleet.queues.Action;
 import io.github.backstop.port.management.ListenerPortMXBean;
 import io.github.backstop.ra.server.Ports;
 import java.util.List;

@@ -6,8 +6,8 @@ import static org.awaitility.Awaitility.await;
 
 import io.github.backstop.console.pages.port.PortRow;
 import io.github.backstop.console.testing.Http;
-import io.github.backstop.fleet.internal.ports.MessageCount;
-import io.github.backstop.port.internal.status.Condition;
+import io.github.backstop.fleet.ports.MessageCount;
+import io.github.backstop.port.status.Condition;
 import io.github.backstop.qmgr.QueuedMessage;
 import io.github.backstop.ra.BackstopListenerPort;
 import io.github.backstop.ra.server.TestNaming;

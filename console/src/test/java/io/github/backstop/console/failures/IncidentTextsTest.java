@@ -4,11 +4,11 @@ package io.github.backstop.console.failures;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.github.backstop.fleet.internal.journal.Journal;
-import io.github.backstop.fleet.internal.journal.SharedPostgres;
-import io.github.backstop.fleet.internal.member.TestServer;
-import io.github.backstop.port.internal.cause.RootCauses;
-import io.github.backstop.port.internal.status.Condition;
+import io.github.backstop.fleet.journal.Journal;
+import io.github.backstop.fleet.journal.SharedPostgres;
+import io.github.backstop.fleet.member.TestServer;
+import io.github.backstop.port.failure.RootCauses;
+import io.github.backstop.port.status.Condition;
 import io.github.backstop.ra.server.AdapterLog;
 import java.net.ConnectException;
 import java.nio.file.Files;

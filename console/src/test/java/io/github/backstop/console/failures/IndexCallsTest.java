@@ -9,7 +9,7 @@ import com.ibm.mq.MQMessage;
 import com.ibm.mq.MQQueue;
 import com.ibm.mq.constants.CMQC;
 import io.github.backstop.console.failures.service.FailureServices;
-import io.github.backstop.fleet.internal.queues.Action;
+import io.github.backstop.fleet.queues.Action;
 import io.github.backstop.ra.server.Ports;
 import java.nio.file.Files;
 import java.time.Duration;

@@ -4,7 +4,7 @@ package io.github.backstop.console.failures;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.backstop.dlq.QueueWork;
-import io.github.backstop.fleet.internal.queues.Action;
+import io.github.backstop.fleet.queues.Action;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;

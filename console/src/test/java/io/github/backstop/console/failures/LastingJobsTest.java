@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.console.failures;
 
-import static io.github.backstop.fleet.internal.queues.Action.DELETE;
-import static io.github.backstop.fleet.internal.queues.Action.MOVE;
+import static io.github.backstop.fleet.queues.Action.DELETE;
+import static io.github.backstop.fleet.queues.Action.MOVE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import io.github.backstop.fleet.internal.journal.Sql;
+import io.github.backstop.fleet.journal.Sql;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.github.backstop.dlq.QueueWork;
-import io.github.backstop.fleet.internal.queues.Action;
-import io.github.backstop.fleet.internal.queues.MessageContent;
+import io.github.backstop.fleet.queues.Action;
+import io.github.backstop.fleet.queues.MessageContent;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.OutputStream;

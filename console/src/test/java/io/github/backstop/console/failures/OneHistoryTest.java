@@ -6,10 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.github.backstop.console.pages.html.Format;
 import io.github.backstop.console.testing.Http;
-import io.github.backstop.fleet.internal.journal.HistoryQuery;
-import io.github.backstop.fleet.internal.journal.JournalEntry;
-import io.github.backstop.fleet.internal.member.TestServer;
-import io.github.backstop.fleet.internal.queues.Action;
+import io.github.backstop.fleet.journal.HistoryQuery;
+import io.github.backstop.fleet.journal.JournalEntry;
+import io.github.backstop.fleet.member.TestServer;
+import io.github.backstop.fleet.queues.Action;
 import io.github.backstop.ra.server.Ports;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;

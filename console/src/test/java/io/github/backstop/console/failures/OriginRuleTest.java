@@ -7,9 +7,9 @@ import static org.assertj.core.api.Assertions.tuple;
 import static org.awaitility.Awaitility.await;
 
 import com.ibm.mq.MQMessage;
-import io.github.backstop.fleet.internal.queues.Action;
-import io.github.backstop.fleet.internal.queues.PortDirectory;
-import io.github.backstop.fleet.internal.queues.PortResend;
+import io.github.backstop.fleet.queues.Action;
+import io.github.backstop.fleet.queues.PortDirectory;
+import io.github.backstop.fleet.queues.PortResend;
 import io.github.backstop.ra.server.Ports;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;

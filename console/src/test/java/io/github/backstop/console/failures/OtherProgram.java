@@ -7,7 +7,7 @@ import com.ibm.mq.MQMessage;
 import com.ibm.mq.MQPutMessageOptions;
 import com.ibm.mq.MQQueue;
 import com.ibm.mq.constants.CMQC;
-import io.github.backstop.dlq.move.MessageCopies;
+import io.github.backstop.connector.move.MessageCopies;
 import io.github.backstop.testing.corpus.Corpus;
 import io.github.backstop.testing.corpus.Order;
 import java.util.LinkedHashMap;

@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.github.backstop.console.explain.Explanations;
-import io.github.backstop.fleet.internal.journal.Sql;
-import io.github.backstop.fleet.internal.member.Fleet;
-import io.github.backstop.fleet.internal.member.TestServer;
-import io.github.backstop.fleet.internal.queues.Action;
+import io.github.backstop.fleet.journal.Sql;
+import io.github.backstop.fleet.member.Fleet;
+import io.github.backstop.fleet.member.TestServer;
+import io.github.backstop.fleet.queues.Action;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

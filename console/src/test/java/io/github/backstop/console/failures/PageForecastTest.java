@@ -4,7 +4,7 @@ package io.github.backstop.console.failures;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.github.backstop.port.internal.status.Condition;
+import io.github.backstop.port.status.Condition;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -4,9 +4,9 @@ package io.github.backstop.console.failures;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.github.backstop.fleet.internal.ports.PortView;
-import io.github.backstop.fleet.internal.ports.Ports;
-import io.github.backstop.port.internal.status.StatusDetails;
+import io.github.backstop.fleet.ports.PortView;
+import io.github.backstop.fleet.ports.Ports;
+import io.github.backstop.port.status.StatusDetails;
 import java.time.Instant;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 import static org.awaitility.Awaitility.await;
 
-import io.github.backstop.fleet.internal.journal.HistoryQuery;
-import io.github.backstop.fleet.internal.journal.JournalEntry;
-import io.github.backstop.fleet.internal.journal.Sql;
+import io.github.backstop.fleet.journal.HistoryQuery;
+import io.github.backstop.fleet.journal.JournalEntry;
+import io.github.backstop.fleet.journal.Sql;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

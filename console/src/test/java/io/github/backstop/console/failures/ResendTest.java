@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.console.failures;
 
-import static io.github.backstop.fleet.internal.queues.Action.RESEND;
+import static io.github.backstop.fleet.queues.Action.RESEND;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;

@@ -9,7 +9,7 @@ import io.github.backstop.console.api.model.SearchAnswer;
 import io.github.backstop.console.failures.SearchHit.Whereabouts;
 import io.github.backstop.console.pages.failure.MessagePages;
 import io.github.backstop.console.testing.Http;
-import io.github.backstop.fleet.internal.member.TestServer;
+import io.github.backstop.fleet.member.TestServer;
 import io.github.backstop.ra.server.Ports;
 import java.util.List;
 import java.util.Map;

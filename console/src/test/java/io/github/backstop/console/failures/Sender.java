@@ -9,7 +9,7 @@ import com.ibm.mq.MQQueueManager;
 import com.ibm.mq.MQTopic;
 import com.ibm.mq.constants.CMQC;
 import io.github.backstop.connector.MqConnector;
-import io.github.backstop.dlq.move.MessageCopies;
+import io.github.backstop.connector.move.MessageCopies;
 import io.github.backstop.formats.DeadLetterHeader;
 import io.github.backstop.formats.RulesAndFormattingHeader2;
 import io.github.backstop.formats.StructureOutput;

@@ -4,7 +4,7 @@ package io.github.backstop.console.failures;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.github.backstop.fleet.internal.member.TestServer;
+import io.github.backstop.fleet.member.TestServer;
 import io.github.backstop.port.management.ListenerPortMXBean;
 import io.github.backstop.testing.FreePorts;
 import org.junit.jupiter.api.AfterEach;

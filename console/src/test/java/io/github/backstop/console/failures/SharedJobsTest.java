@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.console.failures;
 
-import static io.github.backstop.fleet.internal.queues.Action.DELETE;
-import static io.github.backstop.fleet.internal.queues.Action.MOVE;
-import static io.github.backstop.fleet.internal.queues.Action.RESEND;
+import static io.github.backstop.fleet.queues.Action.DELETE;
+import static io.github.backstop.fleet.queues.Action.MOVE;
+import static io.github.backstop.fleet.queues.Action.RESEND;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -18,12 +18,12 @@ import io.github.backstop.console.deadletters.DeadLetters;
 import io.github.backstop.console.deadletters.RedriveSelection;
 import io.github.backstop.console.deadletters.RedriveWish;
 import io.github.backstop.console.failures.service.FailureServices;
-import io.github.backstop.fleet.internal.journal.HistoryQuery;
-import io.github.backstop.fleet.internal.journal.JournalEntry;
-import io.github.backstop.fleet.internal.journal.Sql;
-import io.github.backstop.fleet.internal.member.TestServer;
-import io.github.backstop.port.internal.redrive.RedriveJobsMXBean;
+import io.github.backstop.fleet.journal.HistoryQuery;
+import io.github.backstop.fleet.journal.JournalEntry;
+import io.github.backstop.fleet.journal.Sql;
+import io.github.backstop.fleet.member.TestServer;
 import io.github.backstop.port.management.ListenerPortMXBean;
+import io.github.backstop.port.management.RedriveJobsMXBean;
 import io.github.backstop.ra.server.Ports;
 import java.time.Duration;
 import java.util.List;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.github.backstop.console.failures.service.FailureServices;
-import io.github.backstop.fleet.internal.queues.Action;
+import io.github.backstop.fleet.queues.Action;
 import java.lang.reflect.Proxy;
 import java.time.Instant;
 import java.util.concurrent.Semaphore;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.ibm.mq.MQMessage;
-import io.github.backstop.fleet.internal.queues.Action;
+import io.github.backstop.fleet.queues.Action;
 import io.github.backstop.formats.DataRepresentation;
 import io.github.backstop.formats.StructureOutput;
 import java.io.IOException;

@@ -8,7 +8,7 @@ import static org.awaitility.Awaitility.await;
 import com.ibm.mq.MQMessage;
 import io.github.backstop.connector.MqConnector;
 import io.github.backstop.console.text.RefusedRequestException;
-import io.github.backstop.fleet.internal.queues.Action;
+import io.github.backstop.fleet.queues.Action;
 import io.github.backstop.port.management.ListenerPortMXBean;
 import io.github.backstop.ra.server.Ports;
 import jakarta.jms.Connection;

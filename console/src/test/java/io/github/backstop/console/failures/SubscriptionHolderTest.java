@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.ibm.mq.MQTopic;
-import io.github.backstop.fleet.internal.member.Fleet;
-import io.github.backstop.fleet.internal.member.TestServer;
-import io.github.backstop.port.internal.status.SubscriptionQueues;
+import io.github.backstop.fleet.member.Fleet;
+import io.github.backstop.fleet.member.TestServer;
 import io.github.backstop.port.management.ListenerPortMXBean;
+import io.github.backstop.port.status.SubscriptionQueues;
 import io.github.backstop.ra.access.QueueAccessMXBean;
 import io.github.backstop.ra.server.Ports;
 import java.lang.reflect.Proxy;

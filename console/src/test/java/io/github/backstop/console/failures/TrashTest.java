@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.console.failures;
 
-import static io.github.backstop.fleet.internal.queues.Action.DELETE;
+import static io.github.backstop.fleet.queues.Action.DELETE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -9,13 +9,13 @@ import static org.awaitility.Awaitility.await;
 import com.ibm.mq.MQException;
 import com.ibm.mq.MQMessage;
 import com.ibm.mq.constants.CMQC;
+import io.github.backstop.connector.move.QueueCursor;
 import io.github.backstop.console.failures.service.FailureServices;
 import io.github.backstop.console.testing.PrivacyRules;
-import io.github.backstop.dlq.move.QueueCursor;
-import io.github.backstop.fleet.internal.journal.Journal;
-import io.github.backstop.fleet.internal.journal.Sql;
-import io.github.backstop.fleet.internal.member.TestServer;
-import io.github.backstop.fleet.internal.queues.Action;
+import io.github.backstop.fleet.journal.Journal;
+import io.github.backstop.fleet.journal.Sql;
+import io.github.backstop.fleet.member.TestServer;
+import io.github.backstop.fleet.queues.Action;
 import io.github.backstop.port.management.ListenerPortMXBean;
 import io.github.backstop.ra.server.Ports;
 import java.nio.charset.StandardCharsets;

@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import io.github.backstop.fleet.internal.jmx.PortRefusedException;
-import io.github.backstop.fleet.internal.journal.JournalEntries;
-import io.github.backstop.fleet.internal.queues.Action;
-import io.github.backstop.fleet.internal.queues.PortResend;
+import io.github.backstop.fleet.journal.JournalEntries;
+import io.github.backstop.fleet.ports.PortRefusedException;
+import io.github.backstop.fleet.queues.Action;
+import io.github.backstop.fleet.queues.PortResend;
+import io.github.backstop.port.failure.FailureCause;
 import io.github.backstop.port.management.ListenerPortMXBean;
-import io.github.backstop.port.policy.FailureCause;
 import io.github.backstop.ra.server.Ports;
 import java.time.Clock;
 import java.util.List;

@@ -4,8 +4,8 @@ package io.github.backstop.console.failures;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.github.backstop.fleet.internal.journal.Sql;
-import io.github.backstop.fleet.internal.queues.Action;
+import io.github.backstop.fleet.journal.Sql;
+import io.github.backstop.fleet.queues.Action;
 import org.junit.jupiter.api.Test;
 
 /** Jobs on an embedded journal that answers reads and refuses writes, as on a full disk. */

@@ -8,7 +8,7 @@ import com.ibm.mq.MQMessage;
 import io.github.backstop.console.pages.failure.MessagePages;
 import io.github.backstop.console.signals.Scrapes;
 import io.github.backstop.console.testing.Http;
-import io.github.backstop.port.internal.status.Condition;
+import io.github.backstop.port.status.Condition;
 import io.github.backstop.ra.server.AdapterLog;
 import java.time.Duration;
 import java.time.Instant;

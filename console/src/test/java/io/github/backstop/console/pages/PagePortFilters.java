@@ -3,8 +3,8 @@ package io.github.backstop.console.pages;
 
 import io.github.backstop.console.failures.BulkJobs;
 import io.github.backstop.console.failures.FailedMessages;
-import io.github.backstop.fleet.internal.ports.PortView;
-import io.github.backstop.fleet.internal.ports.Ports;
+import io.github.backstop.fleet.ports.PortView;
+import io.github.backstop.fleet.ports.Ports;
 
 /** Does the container's injection. */
 public final class PagePortFilters {

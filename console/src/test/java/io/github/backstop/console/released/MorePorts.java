@@ -2,7 +2,7 @@
 package io.github.backstop.console.released;
 
 import io.github.backstop.console.testing.FakePort;
-import io.github.backstop.port.internal.fleet.RefusedPorts;
+import io.github.backstop.port.status.RefusedPorts;
 import javax.management.JMException;
 import javax.management.MBeanServer;
 import javax.management.ObjectName;

@@ -3,10 +3,10 @@ package io.github.backstop.console.security;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.backstop.common.ServerProperties;
 import io.github.backstop.console.signals.HealthServlet;
 import io.github.backstop.console.testing.DefaultLogins;
 import io.github.backstop.console.testing.Http;
-import io.github.backstop.port.internal.environment.ServerProperties;
 import jakarta.servlet.ServletException;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -8,7 +8,7 @@ import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.PlainJWT;
 import com.nimbusds.oauth2.sdk.util.URLUtils;
 import io.github.backstop.console.testing.Http;
-import io.github.backstop.fleet.internal.journal.Journal;
+import io.github.backstop.fleet.journal.Journal;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;

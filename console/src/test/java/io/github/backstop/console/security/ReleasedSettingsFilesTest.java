@@ -3,8 +3,8 @@ package io.github.backstop.console.security;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.backstop.common.privacy.Privacy;
 import io.github.backstop.console.testing.PrivacyRules;
-import io.github.backstop.port.internal.privacy.Privacy;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

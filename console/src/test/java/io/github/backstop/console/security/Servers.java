@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.github.backstop.console.pages.LoginServlet;
 import io.github.backstop.console.testing.Http;
-import io.github.backstop.fleet.internal.journal.Journal;
+import io.github.backstop.fleet.journal.Journal;
 import jakarta.servlet.ServletException;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -6,11 +6,11 @@ import static org.assertj.core.api.Assertions.within;
 import static org.awaitility.Awaitility.await;
 
 import io.github.backstop.console.testing.FakePort;
-import io.github.backstop.fleet.internal.journal.Journal;
-import io.github.backstop.fleet.internal.member.Fleet;
-import io.github.backstop.fleet.internal.ports.Ports;
-import io.github.backstop.port.internal.fleet.RefusedPorts;
-import io.github.backstop.port.internal.status.Condition;
+import io.github.backstop.fleet.journal.Journal;
+import io.github.backstop.fleet.member.Fleet;
+import io.github.backstop.fleet.ports.Ports;
+import io.github.backstop.port.status.Condition;
+import io.github.backstop.port.status.RefusedPorts;
 import jakarta.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.backstop.console.testing.FakePort;
 import io.github.backstop.console.testing.Http;
-import io.github.backstop.fleet.internal.ports.Ports;
+import io.github.backstop.fleet.ports.Ports;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;

@@ -4,7 +4,7 @@ package io.github.backstop.console.signals;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.backstop.console.testing.FakePort;
-import io.github.backstop.fleet.internal.ports.Ports;
+import io.github.backstop.fleet.ports.Ports;
 import java.time.Instant;
 import javax.management.MBeanServer;
 import javax.management.MBeanServerFactory;

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.backstop.console.testing.Http;
 import io.github.backstop.console.testing.WaitingRecovery;
-import io.github.backstop.fleet.internal.ports.Ports;
-import io.github.backstop.port.internal.database.PartialCommits;
+import io.github.backstop.fleet.ports.Ports;
+import io.github.backstop.platform.recovery.PartialCommits;
 import io.github.backstop.ra.xa.PendingBranch;
 import io.github.backstop.ra.xa.TransactionsMXBean;
 import java.nio.charset.StandardCharsets;

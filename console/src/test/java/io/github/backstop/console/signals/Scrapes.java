@@ -2,9 +2,9 @@
 package io.github.backstop.console.signals;
 
 import io.github.backstop.console.testing.Http;
-import io.github.backstop.fleet.internal.journal.JournalStatus;
-import io.github.backstop.fleet.internal.member.Fleet;
-import io.github.backstop.fleet.internal.ports.Ports;
+import io.github.backstop.fleet.journal.JournalStatus;
+import io.github.backstop.fleet.member.Fleet;
+import io.github.backstop.fleet.ports.Ports;
 import jakarta.servlet.ServletException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -2,7 +2,7 @@
 package io.github.backstop.console.testing;
 
 import io.github.backstop.console.security.Logins;
-import io.github.backstop.fleet.internal.journal.Journal;
+import io.github.backstop.fleet.journal.Journal;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.Properties;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.console.testing;
 
-import io.github.backstop.fleet.internal.ports.MemberView;
+import io.github.backstop.fleet.ports.MemberView;
 import java.util.List;
 import javax.management.JMException;
 import javax.management.MBeanServer;

@@ -3,7 +3,7 @@ package io.github.backstop.console.testing;
 
 import io.github.backstop.port.management.OpenForecast;
 import io.github.backstop.port.management.OpenWaitingGroup;
-import io.github.backstop.port.settings.SavedSettings;
+import io.github.backstop.port.management.SavedSettings;
 import java.lang.reflect.Array;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.console.testing;
 
-import io.github.backstop.port.internal.status.Condition;
-import io.github.backstop.port.internal.status.PortStatus;
-import io.github.backstop.port.internal.status.PortStatus.Wait;
-import io.github.backstop.port.internal.status.StatusDetails;
+import io.github.backstop.port.status.Condition;
+import io.github.backstop.port.status.PortStatus;
+import io.github.backstop.port.status.PortStatus.Wait;
+import io.github.backstop.port.status.StatusDetails;
 import java.util.HashMap;
 import java.util.Map;
 

@@ -3,7 +3,7 @@ package io.github.backstop.console.testing;
 
 import io.github.backstop.port.management.OpenForecast;
 import io.github.backstop.port.management.OpenWaitingGroup;
-import io.github.backstop.port.settings.SavedSettings;
+import io.github.backstop.port.management.SavedSettings;
 import java.util.List;
 import java.util.Map;
 

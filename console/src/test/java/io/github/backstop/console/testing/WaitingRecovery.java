@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.console.testing;
 
-import io.github.backstop.port.internal.recovery.AwaitedResource;
-import io.github.backstop.port.internal.recovery.RecoveryWaitMXBean;
+import io.github.backstop.platform.recovery.AwaitedResource;
+import io.github.backstop.platform.recovery.RecoveryWaitMXBean;
 import javax.management.JMException;
 import javax.management.MBeanServer;
 import javax.management.ObjectName;

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.dlq;
 
+import io.github.backstop.common.log.SafeText;
 import io.github.backstop.formats.DataRepresentation;
 import io.github.backstop.formats.FormatException;
-import io.github.backstop.port.text.SafeText;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
 import java.nio.charset.CharsetDecoder;

@@ -2,7 +2,7 @@
 package io.github.backstop.dlq;
 
 import com.ibm.mq.MQMessage;
-import io.github.backstop.dlq.move.MessageCopies;
+import io.github.backstop.connector.move.MessageCopies;
 import io.github.backstop.dlq.rules.DeadLetter;
 import io.github.backstop.formats.DeadLetterHeader;
 import java.util.HexFormat;

@@ -2,14 +2,14 @@
 package io.github.backstop.dlq;
 
 import com.ibm.mq.MQException;
+import io.github.backstop.common.property.PropertyDefinition;
+import io.github.backstop.common.property.Spelling;
 import io.github.backstop.connector.ConnectionConfig;
 import io.github.backstop.connector.ConnectionFile;
 import io.github.backstop.connector.ConnectionProperties;
 import io.github.backstop.connector.MqConnector;
 import io.github.backstop.connector.SecurityProperties;
-import io.github.backstop.formats.text.internal.PasswordFile;
-import io.github.backstop.port.settings.PropertyDefinition;
-import io.github.backstop.port.settings.Spelling;
+import io.github.backstop.formats.text.PasswordFile;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;

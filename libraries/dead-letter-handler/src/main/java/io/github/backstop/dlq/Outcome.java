@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.dlq;
 
-import io.github.backstop.dlq.move.MoveResult;
+import io.github.backstop.connector.move.MoveResult;
 
 /**
  * What has come of an action on one message.

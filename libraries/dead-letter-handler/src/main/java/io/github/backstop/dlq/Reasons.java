@@ -3,7 +3,7 @@ package io.github.backstop.dlq;
 
 import com.ibm.mq.MQException;
 import io.github.backstop.connector.ConnectFailure;
-import io.github.backstop.connector.internal.LinkedCauses;
+import io.github.backstop.connector.LinkedCauses;
 import io.github.backstop.formats.Feedback;
 import io.github.backstop.formats.ReasonCode;
 import java.util.Map;

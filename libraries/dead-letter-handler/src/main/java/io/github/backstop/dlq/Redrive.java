@@ -3,7 +3,7 @@ package io.github.backstop.dlq;
 
 import com.ibm.mq.MQException;
 import com.ibm.mq.MQQueueManager;
-import io.github.backstop.dlq.move.MessageName;
+import io.github.backstop.connector.move.MessageName;
 import io.github.backstop.dlq.rules.Action;
 import java.util.Optional;
 import java.util.function.Consumer;

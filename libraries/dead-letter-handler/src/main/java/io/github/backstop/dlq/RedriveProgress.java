@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.dlq;
 
-import io.github.backstop.port.internal.redrive.RedriveMessage;
+import io.github.backstop.port.management.RedriveMessage;
 
 /**
  * How far a redrive has come.

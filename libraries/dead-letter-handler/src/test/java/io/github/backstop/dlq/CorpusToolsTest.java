@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.ibm.mq.MQException;
 import com.ibm.mq.MQMessage;
+import io.github.backstop.connector.move.MessageCopies;
+import io.github.backstop.connector.move.QueueCursor;
 import io.github.backstop.dlq.file.MessageFileFormat;
-import io.github.backstop.dlq.move.MessageCopies;
-import io.github.backstop.dlq.move.QueueCursor;
 import io.github.backstop.qmgr.QueuedMessage;
 import io.github.backstop.testing.corpus.Corpus;
 import io.github.backstop.testing.corpus.Order;

@@ -10,9 +10,9 @@ import static javax.transaction.xa.XAException.XA_HEURMIX;
 import static javax.transaction.xa.XAException.XA_HEURRB;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.backstop.port.internal.database.DataSourceChannel;
-import io.github.backstop.port.internal.database.DataSources;
-import io.github.backstop.port.internal.database.PartialCommits;
+import io.github.backstop.platform.recovery.DataSourceChannel;
+import io.github.backstop.platform.recovery.DataSources;
+import io.github.backstop.platform.recovery.PartialCommits;
 import io.github.backstop.testing.database.Branch;
 import java.lang.management.ManagementFactory;
 import java.sql.SQLException;

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.jdbc;
 
-import static io.github.backstop.port.internal.database.DatabaseFault.CONNECTION_LOST;
-import static io.github.backstop.port.internal.database.DatabaseFault.UNREACHABLE;
+import static io.github.backstop.platform.recovery.DatabaseFault.CONNECTION_LOST;
+import static io.github.backstop.platform.recovery.DatabaseFault.UNREACHABLE;
 import static io.github.backstop.testing.database.Branch.codeOf;
 import static javax.transaction.xa.XAException.XAER_RMFAIL;
 import static javax.transaction.xa.XAResource.TMJOIN;
@@ -11,9 +11,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.github.backstop.jdbc.internal.BranchId;
-import io.github.backstop.port.internal.database.DataSources;
-import io.github.backstop.port.internal.database.DataSources.Note;
-import io.github.backstop.port.internal.database.DatabaseFault;
+import io.github.backstop.platform.recovery.DataSources;
+import io.github.backstop.platform.recovery.DataSources.Note;
+import io.github.backstop.platform.recovery.DatabaseFault;
 import io.github.backstop.testing.database.Branch;
 import java.sql.SQLException;
 import java.util.concurrent.CompletableFuture;

@@ -4,8 +4,8 @@ package io.github.backstop.jdbc;
 import static io.github.backstop.testing.database.Branch.codeOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.backstop.port.internal.database.DataSources;
-import io.github.backstop.port.internal.database.DatabaseFault;
+import io.github.backstop.platform.recovery.DataSources;
+import io.github.backstop.platform.recovery.DatabaseFault;
 import io.github.backstop.testing.database.Branch;
 import io.github.backstop.testing.database.DatabaseProduct;
 import io.github.backstop.testing.database.DatabaseServer;

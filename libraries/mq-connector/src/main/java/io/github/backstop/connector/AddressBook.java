@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.connector;
 
-import io.github.backstop.port.internal.login.LoginHistory;
+import io.github.backstop.common.LoginHistory;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;

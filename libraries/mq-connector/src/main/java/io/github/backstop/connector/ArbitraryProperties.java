@@ -2,8 +2,8 @@
 package io.github.backstop.connector;
 
 import com.ibm.msg.client.jakarta.wmq.WMQConstants;
-import io.github.backstop.port.settings.InvalidPropertyException;
-import io.github.backstop.port.settings.Spelling;
+import io.github.backstop.common.property.InvalidPropertyException;
+import io.github.backstop.common.property.Spelling;
 import java.lang.reflect.Field;
 import java.util.LinkedHashMap;
 import java.util.List;

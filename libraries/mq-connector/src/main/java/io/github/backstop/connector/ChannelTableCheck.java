@@ -3,8 +3,8 @@ package io.github.backstop.connector;
 
 import com.ibm.mq.constants.CMQC;
 import com.ibm.mq.exits.MQCD;
-import io.github.backstop.port.internal.platform.IbmTableParser;
-import io.github.backstop.port.text.SafeText;
+import io.github.backstop.common.log.SafeText;
+import io.github.backstop.platform.IbmTableParser;
 import java.lang.reflect.InvocationTargetException;
 import java.util.List;
 import java.util.Objects;

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.connector;
 
-import io.github.backstop.port.settings.AllowedValues;
-import io.github.backstop.port.settings.PropertyDefinition;
-import io.github.backstop.port.settings.PropertyTable;
-import io.github.backstop.port.settings.PropertyValues;
-import io.github.backstop.port.settings.SettingSource;
+import io.github.backstop.common.property.AllowedValues;
+import io.github.backstop.common.property.PropertyDefinition;
+import io.github.backstop.common.property.PropertyTable;
+import io.github.backstop.common.property.PropertyValues;
+import io.github.backstop.common.property.SettingSource;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;

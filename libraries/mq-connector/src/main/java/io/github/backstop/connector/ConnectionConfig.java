@@ -2,12 +2,10 @@
 package io.github.backstop.connector;
 
 import com.ibm.msg.client.jakarta.wmq.WMQConstants;
-import io.github.backstop.connector.internal.ClientCertificate;
-import io.github.backstop.connector.internal.RefusedLogins;
-import io.github.backstop.port.settings.InvalidPropertyException;
-import io.github.backstop.port.settings.PropertyDefinition;
-import io.github.backstop.port.settings.PropertyValues;
-import io.github.backstop.port.settings.SettingSource;
+import io.github.backstop.common.property.InvalidPropertyException;
+import io.github.backstop.common.property.PropertyDefinition;
+import io.github.backstop.common.property.PropertyValues;
+import io.github.backstop.common.property.SettingSource;
 import java.io.File;
 import java.net.MalformedURLException;
 import java.net.URL;

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.connector;
 
+import io.github.backstop.common.property.Spelling;
 import io.github.backstop.formats.text.TextFormat;
 import io.github.backstop.formats.text.TextReader;
-import io.github.backstop.port.settings.Spelling;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;

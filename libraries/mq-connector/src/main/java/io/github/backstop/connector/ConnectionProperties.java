@@ -2,9 +2,9 @@
 package io.github.backstop.connector;
 
 import com.ibm.msg.client.jakarta.wmq.WMQConstants;
-import io.github.backstop.port.settings.AllowedValues;
-import io.github.backstop.port.settings.PropertyDefinition;
-import io.github.backstop.port.settings.PropertyTable;
+import io.github.backstop.common.property.AllowedValues;
+import io.github.backstop.common.property.PropertyDefinition;
+import io.github.backstop.common.property.PropertyTable;
 import java.net.MalformedURLException;
 import java.net.URL;
 import java.util.List;

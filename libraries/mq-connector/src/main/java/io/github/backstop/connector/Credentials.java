@@ -6,11 +6,10 @@ import static io.github.backstop.connector.ConnectionProperties.TOKEN_FILE;
 import static io.github.backstop.connector.ConnectionProperties.USER_NAME;
 
 import com.ibm.mq.constants.CMQC;
-import io.github.backstop.connector.internal.GivenLogins;
+import io.github.backstop.common.property.InvalidPropertyException;
+import io.github.backstop.common.property.PropertyDefinition;
 import io.github.backstop.formats.text.TextFormat;
 import io.github.backstop.formats.text.TextReader;
-import io.github.backstop.port.settings.InvalidPropertyException;
-import io.github.backstop.port.settings.PropertyDefinition;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.InvalidPathException;

@@ -2,8 +2,7 @@
 package io.github.backstop.connector;
 
 import com.ibm.mq.constants.CMQC;
-import io.github.backstop.connector.internal.RefusedLogins;
-import io.github.backstop.port.internal.login.LoginHistory;
+import io.github.backstop.common.LoginHistory;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -1,9 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.connector;
 
-import io.github.backstop.connector.internal.ClientCertificate;
-import io.github.backstop.port.settings.InvalidPropertyException;
-import io.github.backstop.port.settings.PropertyValues;
+import io.github.backstop.common.property.InvalidPropertyException;
+import io.github.backstop.common.property.PropertyValues;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;

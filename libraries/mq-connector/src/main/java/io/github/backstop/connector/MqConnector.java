@@ -3,10 +3,8 @@ package io.github.backstop.connector;
 
 import com.ibm.mq.MQException;
 import com.ibm.mq.MQQueueManager;
-import io.github.backstop.connector.internal.KeepAliveRace;
-import io.github.backstop.connector.internal.RefusedLogins;
-import io.github.backstop.port.internal.login.LoginHistory;
-import io.github.backstop.port.settings.InvalidPropertyException;
+import io.github.backstop.common.LoginHistory;
+import io.github.backstop.common.property.InvalidPropertyException;
 import jakarta.jms.Connection;
 import jakarta.jms.JMSException;
 import jakarta.jms.XAConnection;

@@ -2,7 +2,6 @@
 package io.github.backstop.connector;
 
 import com.ibm.mq.constants.CMQC;
-import io.github.backstop.connector.internal.ChannelTable;
 import java.io.IOException;
 import java.net.SocketTimeoutException;
 import java.net.URL;

@@ -2,11 +2,11 @@
 package io.github.backstop.connector;
 
 import com.ibm.msg.client.jakarta.wmq.WMQConstants;
-import io.github.backstop.port.settings.AllowedValues;
-import io.github.backstop.port.settings.InvalidPropertyException;
-import io.github.backstop.port.settings.PropertyDefinition;
-import io.github.backstop.port.settings.PropertyTable;
-import io.github.backstop.port.settings.PropertyValues;
+import io.github.backstop.common.property.AllowedValues;
+import io.github.backstop.common.property.InvalidPropertyException;
+import io.github.backstop.common.property.PropertyDefinition;
+import io.github.backstop.common.property.PropertyTable;
+import io.github.backstop.common.property.PropertyValues;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;

@@ -1,9 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.connector;
 
-import io.github.backstop.connector.internal.GivenSocketFactories;
-import io.github.backstop.port.settings.InvalidPropertyException;
-import io.github.backstop.port.settings.PropertyValues;
+import io.github.backstop.common.property.InvalidPropertyException;
+import io.github.backstop.common.property.PropertyValues;
 import java.security.GeneralSecurityException;
 import java.util.List;
 import java.util.Map;

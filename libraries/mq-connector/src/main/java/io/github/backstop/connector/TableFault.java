@@ -2,7 +2,6 @@
 package io.github.backstop.connector;
 
 import com.ibm.mq.constants.CMQC;
-import io.github.backstop.connector.internal.LinkedCauses;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URL;

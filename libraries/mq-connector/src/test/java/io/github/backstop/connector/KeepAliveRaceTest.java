@@ -4,7 +4,6 @@ package io.github.backstop.connector;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatNullPointerException;
 
-import io.github.backstop.connector.internal.RefusedLogins;
 import io.github.backstop.qmgr.EmbeddedQueueManager;
 import jakarta.jms.Connection;
 import jakarta.jms.JMSException;

@@ -4,7 +4,6 @@ package io.github.backstop.connector;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.github.backstop.connector.internal.ChannelTable;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;

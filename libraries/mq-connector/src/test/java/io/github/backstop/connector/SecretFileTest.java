@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.ibm.mq.MQQueueManager;
-import io.github.backstop.port.settings.InvalidPropertyException;
+import io.github.backstop.common.property.InvalidPropertyException;
 import io.github.backstop.qmgr.ClientChannel;
 import io.github.backstop.qmgr.ClientChannelTable;
 import io.github.backstop.qmgr.EmbeddedQueueManager;

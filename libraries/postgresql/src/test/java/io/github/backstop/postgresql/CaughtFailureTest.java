@@ -4,7 +4,7 @@ package io.github.backstop.postgresql;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.github.backstop.port.internal.database.DataSources;
+import io.github.backstop.platform.recovery.DataSources;
 import io.github.backstop.testing.database.Transactions;
 import java.io.StringReader;
 import java.sql.Connection;

@@ -3,7 +3,7 @@ package io.github.backstop.postgresql;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.backstop.port.internal.platform.PoolDatabase;
+import io.github.backstop.platform.PoolDatabase;
 import java.util.Map;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.github.backstop.jdbc.internal.BranchId;
-import io.github.backstop.port.internal.database.DataSources;
-import io.github.backstop.port.internal.database.DatabaseFault;
-import io.github.backstop.port.policy.FailureCause;
+import io.github.backstop.platform.recovery.DataSources;
+import io.github.backstop.platform.recovery.DatabaseFault;
+import io.github.backstop.port.failure.FailureCause;
 import io.github.backstop.testing.database.Branch;
 import java.nio.file.Path;
 import java.sql.SQLException;

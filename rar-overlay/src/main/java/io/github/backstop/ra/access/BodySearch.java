@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.access;
 
+import io.github.backstop.common.privacy.Privacy;
 import io.github.backstop.formats.internal.XmlReferences;
-import io.github.backstop.port.internal.privacy.Privacy;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
 import java.nio.charset.Charset;

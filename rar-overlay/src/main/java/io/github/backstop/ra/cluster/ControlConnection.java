@@ -2,9 +2,9 @@
 package io.github.backstop.ra.cluster;
 
 import com.ibm.msg.client.jakarta.wmq.WMQConstants;
-import io.github.backstop.connector.internal.KeepAliveRace;
-import io.github.backstop.ra.loader.ContextLoader;
+import io.github.backstop.connector.KeepAliveRace;
 import io.github.backstop.ra.mq.MqConnections;
+import io.github.backstop.ra.support.ContextLoader;
 import jakarta.jms.Connection;
 import jakarta.jms.DeliveryMode;
 import jakarta.jms.ExceptionListener;

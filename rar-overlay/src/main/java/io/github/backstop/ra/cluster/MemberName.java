@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.cluster;
 
-import io.github.backstop.port.state.ServerInstance;
+import io.github.backstop.common.ServerInstance;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.config;
 
+import io.github.backstop.common.property.PropertyTable;
 import io.github.backstop.connector.ConnectionProperties;
 import io.github.backstop.connector.DestinationProperties;
-import io.github.backstop.port.settings.PropertyTable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.config;
 
-import io.github.backstop.port.internal.rules.PortKind;
-import io.github.backstop.port.settings.PropertyValues;
+import io.github.backstop.common.property.PropertyValues;
+import io.github.backstop.port.rules.PortKind;
 import java.util.Map;
 
 /**

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.config;
 
-import io.github.backstop.port.settings.InvalidPropertyException;
+import io.github.backstop.common.property.InvalidPropertyException;
 import io.github.backstop.ra.internal.destination.ClientDestination;
 import io.github.backstop.ra.internal.destination.SameDestination;
-import io.github.backstop.ra.loader.ContextLoader;
+import io.github.backstop.ra.support.ContextLoader;
 import jakarta.jms.Destination;
 import jakarta.jms.InvalidDestinationException;
 import jakarta.jms.JMSException;

@@ -6,10 +6,10 @@ import static io.github.backstop.ra.config.AdapterProperties.DESTINATION_TYPE;
 import static io.github.backstop.ra.config.AdapterProperties.QUEUE_NAME;
 import static io.github.backstop.ra.config.AdapterProperties.TOPIC_NAME;
 
-import io.github.backstop.port.settings.AllowedValues;
-import io.github.backstop.port.settings.InvalidPropertyException;
-import io.github.backstop.port.settings.PropertyDefinition;
-import io.github.backstop.port.settings.PropertyValues;
+import io.github.backstop.common.property.AllowedValues;
+import io.github.backstop.common.property.InvalidPropertyException;
+import io.github.backstop.common.property.PropertyDefinition;
+import io.github.backstop.common.property.PropertyValues;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.stream.Stream;

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.config;
 
-import io.github.backstop.connector.internal.LinkedCauses;
-import io.github.backstop.port.internal.status.Reason;
-import io.github.backstop.port.settings.InvalidPropertyException;
-import io.github.backstop.port.settings.PropertyDefinition;
+import io.github.backstop.common.property.InvalidPropertyException;
+import io.github.backstop.common.property.PropertyDefinition;
+import io.github.backstop.connector.LinkedCauses;
+import io.github.backstop.port.status.Reason;
 import javax.naming.InitialContext;
 import javax.naming.NameNotFoundException;
 import javax.naming.NamingException;

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.config;
 
-import io.github.backstop.port.internal.platform.PayaraAdapter;
-import io.github.backstop.port.internal.platform.Product;
-import io.github.backstop.port.internal.status.Reason;
-import io.github.backstop.port.settings.InvalidPropertyException;
+import io.github.backstop.common.property.InvalidPropertyException;
+import io.github.backstop.platform.PayaraAdapter;
+import io.github.backstop.platform.Product;
+import io.github.backstop.port.status.Reason;
 
 /** Nothing is bound to a JNDI name. The name is usually right, so this does not call it invalid. */
 final class MissingObjectException extends InvalidPropertyException {

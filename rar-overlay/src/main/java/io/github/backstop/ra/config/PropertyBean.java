@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.config;
 
-import io.github.backstop.port.settings.PropertyDefinition;
+import io.github.backstop.common.property.PropertyDefinition;
 import jakarta.resource.spi.ResourceAdapterAssociation;
 import java.io.Serializable;
 import java.util.Map;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.config;
 
-import io.github.backstop.port.settings.AllowedValues;
+import io.github.backstop.common.property.AllowedValues;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;

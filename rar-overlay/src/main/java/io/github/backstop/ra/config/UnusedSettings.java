@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.config;
 
-import io.github.backstop.port.settings.PropertyTable;
-import io.github.backstop.ra.log.AdapterMessage;
+import io.github.backstop.common.property.PropertyTable;
+import io.github.backstop.ra.support.AdapterMessage;
 import java.util.List;
 
 /** Logs the properties that are accepted for compatibility with IBM's adapter but have no effect. */

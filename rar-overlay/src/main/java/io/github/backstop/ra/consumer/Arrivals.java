@@ -3,7 +3,7 @@ package io.github.backstop.ra.consumer;
 
 import com.ibm.mq.MQException;
 import com.ibm.mq.constants.CMQC;
-import io.github.backstop.dlq.move.MessageReference;
+import io.github.backstop.connector.move.MessageReference;
 import io.github.backstop.ra.inbound.DeliveryLoop;
 import io.github.backstop.ra.inbound.DescriptorBrowser;
 import io.github.backstop.ra.inbound.Fetch;

@@ -2,12 +2,12 @@
 package io.github.backstop.ra.consumer;
 
 import com.ibm.mq.MQException;
-import io.github.backstop.port.Activation;
-import io.github.backstop.port.requeue.RequeueRule;
-import io.github.backstop.port.settings.InvalidPropertyException;
+import io.github.backstop.common.property.InvalidPropertyException;
+import io.github.backstop.port.verdict.RequeueRule;
 import io.github.backstop.ra.inbound.MessageSource;
-import io.github.backstop.ra.log.AdapterMessage;
 import io.github.backstop.ra.mq.MqFailure;
+import io.github.backstop.ra.support.AdapterMessage;
+import io.github.backstop.runtime.Activation;
 
 /**
  * BOTHRESH, by which the session of IBM's client moves a message in the get, whatever the port says (A5): the port's

@@ -1,15 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.consumer;
 
-import io.github.backstop.port.settings.PortSettings;
-import io.github.backstop.port.settings.RequeueEngine;
-import io.github.backstop.ra.asf.AsfConsumer;
+import io.github.backstop.port.config.PortSettings;
+import io.github.backstop.port.config.RequeueEngine;
 import io.github.backstop.ra.inbound.ConsumerType;
 import io.github.backstop.ra.inbound.DeliveryLoop;
 import io.github.backstop.ra.inbound.Finder;
 import io.github.backstop.ra.inbound.MessageSource;
 import io.github.backstop.ra.inbound.QueueAccess;
-import io.github.backstop.ra.nonasf.NonAsfConsumer;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.delegate;
 
-import io.github.backstop.ra.internal.ibm.AdapterConsumer;
+import io.github.backstop.ra.delegate.ibm.AdapterConsumer;
 import io.github.backstop.ra.overlay.GatedEndpoint;
 import io.github.backstop.ra.overlay.GatedEndpointFactory;
 import io.github.backstop.ra.overlay.TransactedBegin;

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.delegate;
 
-import io.github.backstop.port.internal.platform.ActiveMqInternals;
-import io.github.backstop.port.internal.platform.PlatformCheck;
+import io.github.backstop.platform.ActiveMqInternals;
+import io.github.backstop.platform.PlatformCheck;
 import jakarta.resource.spi.BootstrapContext;
 import jakarta.resource.spi.work.Work;
 import jakarta.resource.spi.work.WorkManager;

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.delegate;
 
-import io.github.backstop.requeue.internal.LimitedFactory;
-import io.github.backstop.requeue.internal.LimitedFactory.Opened;
+import io.github.backstop.requeue.jms.LimitedFactory;
+import io.github.backstop.requeue.jms.LimitedFactory.Opened;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
 import jakarta.jms.MessageConsumer;

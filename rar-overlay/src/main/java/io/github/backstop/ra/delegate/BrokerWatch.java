@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.delegate;
 
-import io.github.backstop.port.Activation;
-import io.github.backstop.port.PortScheduler;
-import io.github.backstop.port.PortWork;
-import io.github.backstop.ra.log.AdapterMessage;
+import io.github.backstop.ra.support.AdapterMessage;
+import io.github.backstop.runtime.Activation;
+import io.github.backstop.runtime.PortScheduler;
+import io.github.backstop.runtime.PortWork;
 import jakarta.jms.JMSException;
 import java.time.Duration;
 import java.util.List;

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.delegate;
 
-import io.github.backstop.port.Activation;
-import io.github.backstop.port.Delegate;
-import io.github.backstop.port.PortScheduler;
-import io.github.backstop.port.PortWork;
-import io.github.backstop.port.settings.PortSettings;
+import io.github.backstop.port.config.PortSettings;
+import io.github.backstop.runtime.Activation;
+import io.github.backstop.runtime.Delegate;
+import io.github.backstop.runtime.PortScheduler;
+import io.github.backstop.runtime.PortWork;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.LongSupplier;

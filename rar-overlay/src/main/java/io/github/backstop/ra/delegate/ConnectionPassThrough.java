@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.delegate;
 
+import io.github.backstop.common.property.InvalidPropertyException;
+import io.github.backstop.common.property.PropertyDefinition;
+import io.github.backstop.common.property.SettingSource;
 import io.github.backstop.connector.ConnectionProperties;
 import io.github.backstop.connector.SecurityProperties;
-import io.github.backstop.port.settings.InvalidPropertyException;
-import io.github.backstop.port.settings.PropertyDefinition;
-import io.github.backstop.port.settings.SettingSource;
 import io.github.backstop.ra.config.ActivationConfig;
 import java.util.LinkedHashMap;
 import java.util.Map;

@@ -3,9 +3,9 @@ package io.github.backstop.ra.delegate;
 
 import io.github.backstop.ra.config.AdapterProperties;
 import io.github.backstop.ra.config.DelegateSettings.AdapterKey;
-import io.github.backstop.ra.loader.ContextLoader;
-import io.github.backstop.ra.log.AdapterMessage;
-import io.github.backstop.requeue.internal.ProviderLogin;
+import io.github.backstop.ra.support.AdapterMessage;
+import io.github.backstop.ra.support.ContextLoader;
+import io.github.backstop.requeue.jms.ProviderLogin;
 import jakarta.resource.spi.BootstrapContext;
 import jakarta.resource.spi.ResourceAdapter;
 import java.util.IdentityHashMap;
@@ -35,7 +35,7 @@ public final class DelegateAdapters implements AutoCloseable {
     /**
      * Starts the adapter unless it runs.
      *
-     * @throws io.github.backstop.port.settings.InvalidPropertyException if it cannot be made of these settings
+     * @throws io.github.backstop.common.property.InvalidPropertyException if it cannot be made of these settings
      * @throws Exception if it does not start
      */
     synchronized ResourceAdapter get(AdapterKey key) throws Exception {

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.delegate;
 
-import io.github.backstop.port.internal.login.LoginHistory;
-import io.github.backstop.port.settings.PortSettings;
-import io.github.backstop.ra.loader.ContextLoader;
-import io.github.backstop.ra.log.AdapterMessage;
+import io.github.backstop.common.LoginHistory;
+import io.github.backstop.port.config.PortSettings;
+import io.github.backstop.ra.support.AdapterMessage;
+import io.github.backstop.ra.support.ContextLoader;
 import jakarta.resource.ResourceException;
 import jakarta.resource.spi.ActivationSpec;
 import jakarta.resource.spi.ResourceAdapter;

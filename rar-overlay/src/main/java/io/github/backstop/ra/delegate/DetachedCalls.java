@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.delegate;
 
-import io.github.backstop.port.PortWork;
 import io.github.backstop.port.message.MessageRefusedException;
+import io.github.backstop.runtime.PortWork;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;

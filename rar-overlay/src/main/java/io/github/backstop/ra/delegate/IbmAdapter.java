@@ -1,23 +1,23 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.delegate;
 
-import io.github.backstop.port.Activation;
-import io.github.backstop.port.Delegate;
-import io.github.backstop.port.internal.rules.DestinationFacts;
-import io.github.backstop.port.internal.rules.Fact;
-import io.github.backstop.port.internal.rules.PortKind;
-import io.github.backstop.port.internal.rules.StartRules;
-import io.github.backstop.port.settings.InvalidPropertyException;
-import io.github.backstop.port.settings.PortSettings;
+import io.github.backstop.common.property.InvalidPropertyException;
+import io.github.backstop.port.config.PortSettings;
+import io.github.backstop.port.rules.DestinationFacts;
+import io.github.backstop.port.rules.Fact;
+import io.github.backstop.port.rules.PortKind;
+import io.github.backstop.port.rules.StartRules;
+import io.github.backstop.ra.delegate.ibm.AdapterConsumer;
+import io.github.backstop.ra.delegate.ibm.AdapterTarget;
+import io.github.backstop.ra.delegate.ibm.IbmRoute;
+import io.github.backstop.ra.delegate.ibm.NoOwnConnectionException;
+import io.github.backstop.ra.delegate.ibm.NoOwnConnectionException.Kind;
+import io.github.backstop.ra.delegate.ibm.OwnConnection;
+import io.github.backstop.ra.delegate.ibm.OwnSide;
 import io.github.backstop.ra.inbound.JmsLookup;
-import io.github.backstop.ra.internal.ibm.AdapterConsumer;
-import io.github.backstop.ra.internal.ibm.AdapterTarget;
-import io.github.backstop.ra.internal.ibm.IbmRoute;
-import io.github.backstop.ra.internal.ibm.NoOwnConnectionException;
-import io.github.backstop.ra.internal.ibm.NoOwnConnectionException.Kind;
-import io.github.backstop.ra.internal.ibm.OwnConnection;
-import io.github.backstop.ra.internal.ibm.OwnSide;
-import io.github.backstop.ra.log.AdapterMessage;
+import io.github.backstop.ra.support.AdapterMessage;
+import io.github.backstop.runtime.Activation;
+import io.github.backstop.runtime.Delegate;
 import java.time.Duration;
 import java.util.Optional;
 

@@ -5,7 +5,7 @@ import com.ibm.mq.MQException;
 import com.ibm.mq.MQQueueManager;
 import com.ibm.mq.jakarta.jms.MQQueue;
 import io.github.backstop.connector.MqConnector;
-import io.github.backstop.ra.internal.ibm.NoOwnConnectionException;
+import io.github.backstop.ra.delegate.ibm.NoOwnConnectionException;
 import io.github.backstop.ra.requeue.QueueInquiry;
 import jakarta.jms.JMSException;
 import jakarta.resource.spi.ActivationSpec;

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.delegate;
 
+import io.github.backstop.common.property.PropertyDefinition;
 import io.github.backstop.connector.ConnectionProperties;
-import io.github.backstop.port.settings.PortProperties;
-import io.github.backstop.port.settings.PropertyDefinition;
+import io.github.backstop.port.config.PortProperties;
 import io.github.backstop.ra.config.AdapterProperties;
-import io.github.backstop.ra.internal.ibm.NoOwnConnectionException;
+import io.github.backstop.ra.delegate.ibm.NoOwnConnectionException;
 import jakarta.resource.spi.ActivationSpec;
 import java.util.HashMap;
 import java.util.Map;

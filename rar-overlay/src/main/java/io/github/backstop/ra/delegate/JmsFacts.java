@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.delegate;
 
+import io.github.backstop.common.privacy.Privacy;
 import io.github.backstop.formats.internal.TextCut;
-import io.github.backstop.port.internal.platform.ProviderNames;
-import io.github.backstop.port.internal.privacy.Privacy;
+import io.github.backstop.platform.ProviderNames;
+import io.github.backstop.port.failure.DeliveryLedger;
 import io.github.backstop.port.message.MessageContent;
 import io.github.backstop.port.message.QueuedMessage;
-import io.github.backstop.port.policy.DeliveryLedger;
-import io.github.backstop.requeue.JmsTraits;
-import io.github.backstop.requeue.Origin;
+import io.github.backstop.requeue.jms.JmsTraits;
+import io.github.backstop.requeue.jms.Origin;
 import jakarta.jms.BytesMessage;
 import jakarta.jms.DeliveryMode;
 import jakarta.jms.JMSException;

@@ -1,16 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.delegate;
 
-import io.github.backstop.port.policy.DeliveryOutcome;
-import io.github.backstop.port.policy.Fingerprint;
-import io.github.backstop.port.requeue.Step;
-import io.github.backstop.ra.loader.ContextLoader;
+import io.github.backstop.port.failure.Fingerprint;
+import io.github.backstop.port.verdict.DeliveryOutcome;
+import io.github.backstop.port.verdict.Step;
 import io.github.backstop.ra.overlay.BackoutRequeue;
-import io.github.backstop.requeue.AnsweredSend;
-import io.github.backstop.requeue.JmsTraits;
-import io.github.backstop.requeue.MessageCopy;
-import io.github.backstop.requeue.QueueMove;
-import io.github.backstop.requeue.RequeueConnection;
+import io.github.backstop.ra.support.ContextLoader;
+import io.github.backstop.requeue.jms.AnsweredSend;
+import io.github.backstop.requeue.jms.JmsTraits;
+import io.github.backstop.requeue.jms.MessageCopy;
+import io.github.backstop.requeue.jms.QueueMove;
+import io.github.backstop.requeue.jms.RequeueConnection;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
 import java.time.Instant;

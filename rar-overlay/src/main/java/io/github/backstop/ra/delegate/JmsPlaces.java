@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.delegate;
 
+import io.github.backstop.port.config.PortSettings;
 import io.github.backstop.port.message.MessagePlace;
 import io.github.backstop.port.message.MessageRefusedException;
-import io.github.backstop.port.requeue.RequeueRule;
-import io.github.backstop.port.settings.PortSettings;
-import io.github.backstop.requeue.Origin;
+import io.github.backstop.port.verdict.RequeueRule;
+import io.github.backstop.requeue.jms.Origin;
 import jakarta.jms.JMSException;
 import java.util.EnumMap;
 import java.util.Map;

@@ -2,9 +2,9 @@
 package io.github.backstop.ra.delegate;
 
 import io.github.backstop.port.message.MessageRefusedException;
-import io.github.backstop.ra.loader.ContextLoader;
-import io.github.backstop.requeue.internal.LimitedFactory;
-import io.github.backstop.requeue.internal.LimitedFactory.Opened;
+import io.github.backstop.ra.support.ContextLoader;
+import io.github.backstop.requeue.jms.LimitedFactory;
+import io.github.backstop.requeue.jms.LimitedFactory.Opened;
 import jakarta.jms.JMSException;
 import jakarta.jms.MessageConsumer;
 import jakarta.jms.Session;

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.delegate;
 
-import io.github.backstop.ra.internal.ibm.IbmRoute;
-import io.github.backstop.requeue.AnsweredSend;
+import io.github.backstop.ra.delegate.ibm.IbmRoute;
+import io.github.backstop.requeue.jms.AnsweredSend;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;

@@ -1,17 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.delegate;
 
-import io.github.backstop.port.internal.mode.PortMode;
-import io.github.backstop.port.internal.platform.ActiveMqSession;
-import io.github.backstop.port.internal.rules.DestinationFacts;
-import io.github.backstop.port.internal.rules.Fact;
-import io.github.backstop.port.internal.rules.OutageRules;
-import io.github.backstop.port.policy.RetryPolicy;
-import io.github.backstop.port.settings.InvalidPropertyException;
-import io.github.backstop.port.settings.PortProperties;
-import io.github.backstop.port.settings.PortSettings;
+import io.github.backstop.common.property.InvalidPropertyException;
+import io.github.backstop.platform.ActiveMqSession;
+import io.github.backstop.port.config.PortProperties;
+import io.github.backstop.port.config.PortSettings;
+import io.github.backstop.port.rules.DestinationFacts;
+import io.github.backstop.port.rules.Fact;
+import io.github.backstop.port.rules.OutageRules;
+import io.github.backstop.port.verdict.PortMode;
+import io.github.backstop.port.verdict.RetryPolicy;
 import io.github.backstop.ra.config.AdapterProperties;
-import io.github.backstop.ra.log.AdapterMessage;
+import io.github.backstop.ra.support.AdapterMessage;
 import jakarta.resource.spi.ActivationSpec;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.delegate;
 
-import io.github.backstop.port.settings.InvalidPropertyException;
+import io.github.backstop.common.property.InvalidPropertyException;
 import io.github.backstop.ra.config.AdapterProperties;
 import io.github.backstop.ra.config.DelegateSettings;
 import io.github.backstop.ra.config.JndiLookup;
-import io.github.backstop.requeue.internal.LimitedFactory;
+import io.github.backstop.requeue.jms.LimitedFactory;
 import jakarta.jms.ConnectionFactory;
 import java.util.Optional;
 

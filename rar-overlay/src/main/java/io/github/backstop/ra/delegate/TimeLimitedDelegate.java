@@ -1,15 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.delegate;
 
-import io.github.backstop.port.Activation;
-import io.github.backstop.port.Delegate;
-import io.github.backstop.port.PortWork;
-import io.github.backstop.port.internal.threads.DaemonThreads;
-import io.github.backstop.port.internal.threads.PortTime;
-import io.github.backstop.port.settings.InvalidPropertyException;
-import io.github.backstop.port.settings.PortSettings;
-import io.github.backstop.ra.internal.threads.AdapterTime;
+import io.github.backstop.common.DaemonThreads;
+import io.github.backstop.common.property.InvalidPropertyException;
+import io.github.backstop.port.config.PortSettings;
 import io.github.backstop.ra.overlay.TimeLimits;
+import io.github.backstop.ra.support.AdapterTime;
+import io.github.backstop.runtime.Activation;
+import io.github.backstop.runtime.Delegate;
+import io.github.backstop.runtime.PortTime;
+import io.github.backstop.runtime.PortWork;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;

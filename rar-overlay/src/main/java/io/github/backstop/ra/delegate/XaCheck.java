@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.delegate;
 
-import io.github.backstop.ra.loader.ContextLoader;
-import io.github.backstop.ra.log.AdapterMessage;
-import io.github.backstop.requeue.Enlistment;
-import io.github.backstop.requeue.internal.LimitedFactory;
-import io.github.backstop.requeue.internal.LimitedFactory.Opened;
+import io.github.backstop.ra.support.AdapterMessage;
+import io.github.backstop.ra.support.ContextLoader;
+import io.github.backstop.requeue.jms.Enlistment;
+import io.github.backstop.requeue.jms.LimitedFactory;
+import io.github.backstop.requeue.jms.LimitedFactory.Opened;
 import jakarta.jms.JMSException;
 
 /**

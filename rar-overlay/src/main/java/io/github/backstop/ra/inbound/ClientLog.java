@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.inbound;
 
-import io.github.backstop.port.event.JournalRecorder;
-import io.github.backstop.port.internal.origin.FailureSource;
-import io.github.backstop.port.internal.platform.IbmClientLog;
-import io.github.backstop.port.internal.privacy.Privacy;
-import io.github.backstop.port.policy.FailedDelivery;
-import io.github.backstop.port.policy.FailureCause;
-import io.github.backstop.port.policy.Fingerprint;
-import io.github.backstop.requeue.JmsTraits;
+import io.github.backstop.common.privacy.Privacy;
+import io.github.backstop.platform.IbmClientLog;
+import io.github.backstop.port.failure.FailedDelivery;
+import io.github.backstop.port.failure.FailureCause;
+import io.github.backstop.port.failure.FailureSource;
+import io.github.backstop.port.failure.Fingerprint;
+import io.github.backstop.port.journal.JournalRecorder;
+import io.github.backstop.requeue.jms.JmsTraits;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;

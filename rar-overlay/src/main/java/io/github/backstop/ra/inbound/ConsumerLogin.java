@@ -2,10 +2,10 @@
 package io.github.backstop.ra.inbound;
 
 import com.ibm.mq.MQException;
-import io.github.backstop.dlq.move.MessageReference;
-import io.github.backstop.ra.log.AdapterMessage;
+import io.github.backstop.connector.move.MessageReference;
 import io.github.backstop.ra.mq.MqConnections;
 import io.github.backstop.ra.mq.MqFailure;
+import io.github.backstop.ra.support.AdapterMessage;
 import jakarta.jms.JMSException;
 import java.util.concurrent.TimeUnit;
 

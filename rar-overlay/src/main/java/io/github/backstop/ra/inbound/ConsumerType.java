@@ -2,7 +2,7 @@
 package io.github.backstop.ra.inbound;
 
 import com.ibm.mq.MQException;
-import io.github.backstop.port.settings.InvalidPropertyException;
+import io.github.backstop.common.property.InvalidPropertyException;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
 import java.util.List;

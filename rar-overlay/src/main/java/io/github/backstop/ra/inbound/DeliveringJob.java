@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.inbound;
 
-import io.github.backstop.ra.log.AdapterMessage;
+import io.github.backstop.ra.support.AdapterMessage;
 
 /** Delivers what a finder has found for a session, on a thread of the server. */
 final class DeliveringJob implements Dispatcher.Job {

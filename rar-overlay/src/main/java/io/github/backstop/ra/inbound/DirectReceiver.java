@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.inbound;
 
-import io.github.backstop.ra.loader.ContextLoader;
 import io.github.backstop.ra.mq.MqFailure;
+import io.github.backstop.ra.support.ContextLoader;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
 import java.util.concurrent.atomic.AtomicBoolean;

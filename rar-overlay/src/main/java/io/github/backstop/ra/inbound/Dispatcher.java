@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.inbound;
 
-import io.github.backstop.port.PortScheduler;
-import io.github.backstop.port.internal.threads.PortTime;
-import io.github.backstop.ra.internal.threads.Backoff;
-import io.github.backstop.ra.internal.threads.OwnThreads;
-import io.github.backstop.ra.internal.threads.QueuedWork;
-import io.github.backstop.ra.loader.ContextLoader;
+import io.github.backstop.ra.support.Backoff;
+import io.github.backstop.ra.support.ContextLoader;
+import io.github.backstop.ra.support.OwnThreads;
+import io.github.backstop.ra.support.QueuedWork;
+import io.github.backstop.runtime.PortScheduler;
+import io.github.backstop.runtime.PortTime;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;

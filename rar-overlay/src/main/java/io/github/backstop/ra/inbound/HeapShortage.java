@@ -2,13 +2,13 @@
 package io.github.backstop.ra.inbound;
 
 import com.ibm.mq.MQException;
-import io.github.backstop.dlq.move.MessageReference;
-import io.github.backstop.port.internal.threads.PortTime;
+import io.github.backstop.connector.move.MessageReference;
 import io.github.backstop.ra.config.ConnectionSettings;
-import io.github.backstop.ra.internal.threads.Backoff;
-import io.github.backstop.ra.log.AdapterMessage;
 import io.github.backstop.ra.mq.MqConnections;
 import io.github.backstop.ra.mq.MqFailure;
+import io.github.backstop.ra.support.AdapterMessage;
+import io.github.backstop.ra.support.Backoff;
+import io.github.backstop.runtime.PortTime;
 import jakarta.jms.JMSException;
 import java.lang.ref.Reference;
 import java.util.HashMap;

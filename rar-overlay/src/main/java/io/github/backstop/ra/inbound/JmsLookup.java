@@ -2,10 +2,10 @@
 package io.github.backstop.ra.inbound;
 
 import com.ibm.mq.constants.CMQC;
-import io.github.backstop.dlq.move.MessageReference;
-import io.github.backstop.port.internal.poison.Choice;
+import io.github.backstop.connector.move.MessageReference;
 import io.github.backstop.ra.mq.MqFailure;
 import io.github.backstop.ra.requeue.Requeue;
+import io.github.backstop.runtime.retry.Choice;
 import jakarta.jms.InvalidSelectorException;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;

@@ -3,12 +3,12 @@ package io.github.backstop.ra.inbound;
 
 import com.ibm.mq.MQException;
 import com.ibm.mq.constants.CMQC;
-import io.github.backstop.port.internal.mode.PortMode;
-import io.github.backstop.port.internal.rules.DestinationFacts;
-import io.github.backstop.port.internal.rules.Fact;
-import io.github.backstop.port.internal.rules.OutageRules;
-import io.github.backstop.port.settings.InvalidPropertyException;
-import io.github.backstop.port.settings.PortSettings;
+import io.github.backstop.common.property.InvalidPropertyException;
+import io.github.backstop.port.config.PortSettings;
+import io.github.backstop.port.rules.DestinationFacts;
+import io.github.backstop.port.rules.Fact;
+import io.github.backstop.port.rules.OutageRules;
+import io.github.backstop.port.verdict.PortMode;
 import io.github.backstop.ra.mq.MqConnections;
 import io.github.backstop.ra.requeue.Requeue;
 import io.github.backstop.ra.requeue.SourceQueue;

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.inbound;
 
-import io.github.backstop.dlq.move.MessageReference;
-import io.github.backstop.port.policy.FailedDelivery;
+import io.github.backstop.connector.move.MessageReference;
+import io.github.backstop.port.failure.FailedDelivery;
 import io.github.backstop.ra.overlay.GatedEndpoint;
 import io.github.backstop.ra.requeue.MoveOutcome;
 import io.github.backstop.ra.requeue.Requeue;

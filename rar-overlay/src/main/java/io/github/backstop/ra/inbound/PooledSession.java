@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.inbound;
 
-import io.github.backstop.port.internal.threads.PortTime;
-import io.github.backstop.ra.internal.ids.RandomXid;
-import io.github.backstop.ra.internal.sending.Lender;
-import io.github.backstop.ra.loader.ContextLoader;
+import io.github.backstop.ra.sending.Lender;
+import io.github.backstop.ra.support.ContextLoader;
+import io.github.backstop.ra.support.RandomXid;
 import io.github.backstop.ra.xa.CompletingXaResource;
+import io.github.backstop.runtime.PortTime;
 import jakarta.jms.JMSException;
 import jakarta.jms.MessageConsumer;
 import jakarta.jms.Session;

@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.inbound;
 
-import io.github.backstop.port.internal.threads.PortTime;
-import io.github.backstop.ra.internal.sending.Lender;
-import io.github.backstop.ra.internal.sending.LendingConnection;
-import io.github.backstop.ra.internal.threads.OwnThreads;
 import io.github.backstop.ra.mq.MqConnections;
 import io.github.backstop.ra.requeue.Requeue;
+import io.github.backstop.ra.sending.Lender;
+import io.github.backstop.ra.sending.LendingConnection;
+import io.github.backstop.ra.support.OwnThreads;
 import io.github.backstop.ra.xa.BranchGuard;
 import io.github.backstop.ra.xa.CompletingXaResource;
+import io.github.backstop.runtime.PortTime;
 import jakarta.jms.Connection;
 import jakarta.jms.ExceptionListener;
 import jakarta.jms.JMSException;

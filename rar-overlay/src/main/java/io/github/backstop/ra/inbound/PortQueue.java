@@ -2,10 +2,10 @@
 package io.github.backstop.ra.inbound;
 
 import com.ibm.mq.constants.CMQC;
-import io.github.backstop.ra.loader.ContextLoader;
 import io.github.backstop.ra.mq.MqConnections;
 import io.github.backstop.ra.mq.MqFailure;
 import io.github.backstop.ra.requeue.SourceQueue;
+import io.github.backstop.ra.support.ContextLoader;
 import jakarta.jms.Connection;
 import jakarta.jms.ConnectionConsumer;
 import jakarta.jms.JMSException;

@@ -2,13 +2,13 @@
 package io.github.backstop.ra.inbound;
 
 import com.ibm.mq.constants.CMQC;
-import io.github.backstop.connector.internal.LinkedCauses;
-import io.github.backstop.port.internal.reflection.MqReason;
-import io.github.backstop.port.internal.status.ConnectProblem;
-import io.github.backstop.port.internal.status.Fault;
-import io.github.backstop.port.internal.status.Reason;
-import io.github.backstop.port.internal.status.ReasonTexts.Caller;
-import io.github.backstop.port.settings.InvalidPropertyException;
+import io.github.backstop.common.property.InvalidPropertyException;
+import io.github.backstop.connector.LinkedCauses;
+import io.github.backstop.port.failure.MqReason;
+import io.github.backstop.port.status.ConnectProblem;
+import io.github.backstop.port.status.Fault;
+import io.github.backstop.port.status.Reason;
+import io.github.backstop.port.status.ReasonTexts.Caller;
 import io.github.backstop.ra.config.ConnectionSettings;
 import io.github.backstop.ra.mq.MqConnections;
 import io.github.backstop.ra.mq.MqFailure;

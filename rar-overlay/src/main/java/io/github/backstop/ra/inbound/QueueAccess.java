@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.inbound;
 
-import io.github.backstop.port.internal.rules.DestinationFacts;
-import io.github.backstop.port.internal.rules.Fact;
-import io.github.backstop.port.internal.rules.StartRules;
-import io.github.backstop.port.requeue.EngineChoice;
-import io.github.backstop.port.settings.InvalidPropertyException;
-import io.github.backstop.port.settings.PortProperties;
-import io.github.backstop.port.settings.PortSettings;
+import io.github.backstop.common.property.InvalidPropertyException;
+import io.github.backstop.port.config.PortProperties;
+import io.github.backstop.port.config.PortSettings;
+import io.github.backstop.port.rules.DestinationFacts;
+import io.github.backstop.port.rules.Fact;
+import io.github.backstop.port.rules.StartRules;
+import io.github.backstop.port.verdict.EngineChoice;
 
 /**
  * What a probe has found out about a port's destination.

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.inbound;
 
-import io.github.backstop.connector.internal.RefusedLogins;
-import io.github.backstop.port.PortScheduler;
-import io.github.backstop.ra.internal.threads.OwnThreads;
-import io.github.backstop.ra.loader.ContextLoader;
+import io.github.backstop.connector.RefusedLogins;
 import io.github.backstop.ra.mq.MqConnections;
 import io.github.backstop.ra.mq.MqFailure;
+import io.github.backstop.ra.support.ContextLoader;
+import io.github.backstop.ra.support.OwnThreads;
+import io.github.backstop.runtime.PortScheduler;
 import jakarta.jms.JMSException;
 import java.time.Duration;
 import java.util.Optional;

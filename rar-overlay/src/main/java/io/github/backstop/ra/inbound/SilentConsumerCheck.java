@@ -3,10 +3,10 @@ package io.github.backstop.ra.inbound;
 
 import com.ibm.mq.MQException;
 import com.ibm.mq.constants.CMQC;
-import io.github.backstop.dlq.move.MessageReference;
-import io.github.backstop.ra.internal.threads.OwnThreads;
-import io.github.backstop.ra.log.AdapterMessage;
+import io.github.backstop.connector.move.MessageReference;
 import io.github.backstop.ra.mq.MqFailure;
+import io.github.backstop.ra.support.AdapterMessage;
+import io.github.backstop.ra.support.OwnThreads;
 import java.lang.ref.SoftReference;
 import java.time.Duration;
 import java.util.Optional;

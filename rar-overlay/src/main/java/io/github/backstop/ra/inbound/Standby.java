@@ -2,10 +2,10 @@
 package io.github.backstop.ra.inbound;
 
 import com.ibm.mq.MQException;
-import io.github.backstop.port.Activation;
-import io.github.backstop.port.internal.poison.Trial;
-import io.github.backstop.port.settings.InvalidPropertyException;
+import io.github.backstop.common.property.InvalidPropertyException;
 import io.github.backstop.ra.mq.MqFailure;
+import io.github.backstop.runtime.Activation;
+import io.github.backstop.runtime.retry.Trial;
 import jakarta.jms.JMSException;
 import java.time.Duration;
 

@@ -2,8 +2,8 @@
 package io.github.backstop.ra.inbound;
 
 import com.ibm.mq.MQException;
-import io.github.backstop.port.internal.poison.Trial;
-import io.github.backstop.ra.loader.ContextLoader;
+import io.github.backstop.ra.support.ContextLoader;
+import io.github.backstop.runtime.retry.Trial;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
 import jakarta.jms.MessageConsumer;

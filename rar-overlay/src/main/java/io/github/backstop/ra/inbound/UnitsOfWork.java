@@ -2,10 +2,10 @@
 package io.github.backstop.ra.inbound;
 
 import com.ibm.mq.MQException;
-import io.github.backstop.port.policy.RetryPolicy;
-import io.github.backstop.port.settings.PortSettings;
-import io.github.backstop.ra.log.AdapterMessage;
+import io.github.backstop.port.config.PortSettings;
+import io.github.backstop.port.verdict.RetryPolicy;
 import io.github.backstop.ra.mq.MqFailure;
+import io.github.backstop.ra.support.AdapterMessage;
 import io.github.backstop.ra.xa.RecoveryGuard;
 import java.util.Optional;
 import java.util.OptionalInt;

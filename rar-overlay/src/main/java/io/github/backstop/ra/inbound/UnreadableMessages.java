@@ -5,7 +5,7 @@ import com.ibm.mq.MQException;
 import com.ibm.mq.constants.CMQC;
 import com.ibm.mq.jakarta.jms.MQDestination;
 import io.github.backstop.formats.DataRepresentation;
-import io.github.backstop.port.policy.FailureCause;
+import io.github.backstop.port.failure.FailureCause;
 import io.github.backstop.ra.mq.MqFailure;
 import jakarta.jms.Destination;
 import jakarta.jms.JMSException;

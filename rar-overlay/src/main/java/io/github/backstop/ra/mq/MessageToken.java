@@ -2,8 +2,8 @@
 package io.github.backstop.ra.mq;
 
 import com.ibm.msg.client.jakarta.provider.ProviderMessage;
-import io.github.backstop.port.internal.platform.IbmProviderMessage;
-import io.github.backstop.port.internal.platform.PlatformMessage;
+import io.github.backstop.platform.IbmProviderMessage;
+import io.github.backstop.platform.PlatformMessage;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
 import java.util.Enumeration;

@@ -3,7 +3,7 @@ package io.github.backstop.ra.mq;
 
 import com.ibm.mq.constants.CMQC;
 import io.github.backstop.connector.ConnectionProperties;
-import io.github.backstop.connector.internal.GivenLogins;
+import io.github.backstop.connector.GivenLogins;
 import io.github.backstop.ra.config.ConnectionSettings;
 import java.io.File;
 

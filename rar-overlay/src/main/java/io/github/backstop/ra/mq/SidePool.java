@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.mq;
 
-import io.github.backstop.port.PortScheduler;
 import io.github.backstop.ra.config.ConnectionSettings;
-import io.github.backstop.ra.internal.threads.AdapterTime;
-import io.github.backstop.ra.internal.threads.OwnThreads;
+import io.github.backstop.ra.support.AdapterTime;
+import io.github.backstop.ra.support.OwnThreads;
+import io.github.backstop.runtime.PortScheduler;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;

@@ -2,10 +2,10 @@
 package io.github.backstop.ra.outbound;
 
 import io.github.backstop.ra.config.ConnectionSettings;
-import io.github.backstop.ra.loader.ContextLoader;
 import io.github.backstop.ra.mq.MqConnections;
 import io.github.backstop.ra.mq.MqFailure;
 import io.github.backstop.ra.mq.SecretFile;
+import io.github.backstop.ra.support.ContextLoader;
 import jakarta.jms.ExceptionListener;
 import jakarta.jms.JMSException;
 import jakarta.jms.XAConnection;

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.outbound;
 
-import io.github.backstop.ra.internal.sending.Loan;
 import io.github.backstop.ra.mq.QuiesceNotice;
+import io.github.backstop.ra.sending.Loan;
 import jakarta.jms.JMSException;
 import jakarta.jms.TransactionRolledBackException;
 import jakarta.transaction.RollbackException;

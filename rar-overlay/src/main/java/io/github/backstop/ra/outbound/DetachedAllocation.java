@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.outbound;
 
-import io.github.backstop.port.internal.threads.DaemonThreads;
+import io.github.backstop.common.DaemonThreads;
 import jakarta.resource.ResourceException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;

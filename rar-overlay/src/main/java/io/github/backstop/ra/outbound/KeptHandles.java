@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.outbound;
 
-import io.github.backstop.port.internal.platform.PayaraLists;
-import io.github.backstop.port.internal.platform.PayaraLists.Component;
-import io.github.backstop.port.internal.platform.PayaraLists.Unlisted;
+import io.github.backstop.platform.PayaraLists;
+import io.github.backstop.platform.PayaraLists.Component;
+import io.github.backstop.platform.PayaraLists.Unlisted;
 import io.github.backstop.ra.outbound.PhysicalConnection.Mode;
 import java.util.ArrayList;
 import java.util.List;

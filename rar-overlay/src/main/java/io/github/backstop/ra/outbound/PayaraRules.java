@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.outbound;
 
-import io.github.backstop.port.internal.platform.PayaraCalls;
+import io.github.backstop.platform.PayaraCalls;
 import io.github.backstop.ra.outbound.PhysicalConnection.Mode;
 import jakarta.resource.ResourceException;
 import jakarta.transaction.Status;

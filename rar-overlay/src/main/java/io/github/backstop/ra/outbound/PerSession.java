@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.outbound;
 
-import io.github.backstop.ra.loader.ContextLoader;
+import io.github.backstop.ra.support.ContextLoader;
 import jakarta.jms.JMSException;
 import jakarta.jms.Session;
 

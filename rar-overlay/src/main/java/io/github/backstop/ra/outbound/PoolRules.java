@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.outbound;
 
-import io.github.backstop.port.internal.platform.BeanName;
-import io.github.backstop.port.internal.platform.PayaraLists;
-import io.github.backstop.port.internal.platform.ServerTransactions;
-import io.github.backstop.ra.loader.ContextLoader;
+import io.github.backstop.platform.BeanName;
+import io.github.backstop.platform.PayaraLists;
+import io.github.backstop.platform.ServerTransactions;
+import io.github.backstop.ra.support.ContextLoader;
 import jakarta.jms.JMSException;
 import jakarta.resource.ResourceException;
 import jakarta.transaction.Transaction;

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.outbound;
 
-import io.github.backstop.ra.loader.ContextLoader;
-import io.github.backstop.ra.log.AdapterMessage;
 import io.github.backstop.ra.mq.MqFailure;
+import io.github.backstop.ra.support.AdapterMessage;
+import io.github.backstop.ra.support.ContextLoader;
 
 /** Closes what the queue manager would close by itself with the connection. */
 final class Quietly {

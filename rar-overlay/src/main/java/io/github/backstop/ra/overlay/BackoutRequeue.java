@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.overlay;
 
-import io.github.backstop.port.policy.DeliveryOutcome;
-import io.github.backstop.port.policy.FailedDelivery;
-import io.github.backstop.port.policy.Rejection;
+import io.github.backstop.port.failure.FailedDelivery;
+import io.github.backstop.port.failure.Rejection;
+import io.github.backstop.port.verdict.DeliveryOutcome;
 import jakarta.jms.Message;
 import java.util.function.Supplier;
 

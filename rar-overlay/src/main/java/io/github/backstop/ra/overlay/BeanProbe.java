@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.overlay;
 
-import io.github.backstop.port.internal.platform.PayaraInvocation;
-import io.github.backstop.port.internal.platform.PrivateName;
+import io.github.backstop.platform.PayaraInvocation;
+import io.github.backstop.platform.PrivateName;
 import jakarta.resource.ResourceException;
 import jakarta.resource.spi.endpoint.MessageEndpoint;
 import jakarta.resource.spi.endpoint.MessageEndpointFactory;

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.overlay;
 
-import io.github.backstop.port.internal.platform.ServerTransactions;
-import io.github.backstop.port.policy.DeliveryOutcome;
+import io.github.backstop.platform.ServerTransactions;
+import io.github.backstop.port.verdict.DeliveryOutcome;
 import jakarta.resource.ResourceException;
 import jakarta.transaction.Status;
 import jakarta.transaction.TransactionSynchronizationRegistry;

@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.overlay;
 
-import io.github.backstop.port.Delivery;
-import io.github.backstop.port.DeliveryTarget;
-import io.github.backstop.port.ListenerPort;
-import io.github.backstop.port.PortHealth;
-import io.github.backstop.port.internal.platform.PrivateName;
-import io.github.backstop.port.internal.recovery.RefusedPrepares;
-import io.github.backstop.ra.log.AdapterMessage;
+import io.github.backstop.platform.PrivateName;
+import io.github.backstop.platform.recovery.RefusedPrepares;
+import io.github.backstop.ra.support.AdapterMessage;
 import io.github.backstop.ra.xa.RecoveryGuard;
+import io.github.backstop.runtime.Delivery;
+import io.github.backstop.runtime.DeliveryTarget;
+import io.github.backstop.runtime.ListenerPort;
+import io.github.backstop.runtime.PortHealth;
 import jakarta.resource.ResourceException;
 import jakarta.resource.spi.UnavailableException;
 import jakarta.resource.spi.endpoint.MessageEndpoint;

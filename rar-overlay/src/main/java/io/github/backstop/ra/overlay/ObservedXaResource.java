@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.overlay;
 
-import io.github.backstop.port.Delivery;
-import io.github.backstop.port.internal.database.DataSources;
-import io.github.backstop.port.internal.platform.PayaraTransactionLog;
-import io.github.backstop.ra.internal.xa.UndecidedBranches;
-import io.github.backstop.ra.log.AdapterMessage;
+import io.github.backstop.platform.PayaraTransactionLog;
+import io.github.backstop.platform.recovery.DataSources;
+import io.github.backstop.ra.support.AdapterMessage;
+import io.github.backstop.ra.xa.UndecidedBranches;
+import io.github.backstop.runtime.Delivery;
 import jakarta.transaction.Status;
 import jakarta.transaction.TransactionSynchronizationRegistry;
 import javax.transaction.xa.XAException;

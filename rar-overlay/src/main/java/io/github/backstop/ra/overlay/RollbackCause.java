@@ -1,15 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.overlay;
 
-import io.github.backstop.port.Delivery;
-import io.github.backstop.port.internal.cause.RootCauses;
-import io.github.backstop.port.internal.database.DataSources;
-import io.github.backstop.port.internal.database.DataSources.Note;
-import io.github.backstop.port.internal.database.DatabaseFault;
-import io.github.backstop.port.internal.poison.CommitFailure;
-import io.github.backstop.port.internal.poison.UnthrownFailure;
-import io.github.backstop.port.policy.FailureCause;
-import io.github.backstop.ra.internal.sending.LossNotice;
+import io.github.backstop.platform.recovery.DataSources;
+import io.github.backstop.platform.recovery.DataSources.Note;
+import io.github.backstop.platform.recovery.DatabaseFault;
+import io.github.backstop.port.failure.CommitFailure;
+import io.github.backstop.port.failure.FailureCause;
+import io.github.backstop.port.failure.RootCauses;
+import io.github.backstop.ra.sending.LossNotice;
+import io.github.backstop.runtime.Delivery;
+import io.github.backstop.runtime.retry.UnthrownFailure;
 import jakarta.transaction.TransactionSynchronizationRegistry;
 import java.util.Optional;
 import java.util.stream.Stream;

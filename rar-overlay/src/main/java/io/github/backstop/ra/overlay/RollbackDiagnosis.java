@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.overlay;
 
-import io.github.backstop.port.internal.cause.RootCauses;
-import io.github.backstop.port.internal.platform.PayaraInvocation;
-import io.github.backstop.port.internal.platform.ServerTransactions;
-import io.github.backstop.port.internal.poison.CommitFailure;
-import io.github.backstop.port.policy.FailureCause;
+import io.github.backstop.platform.PayaraInvocation;
+import io.github.backstop.platform.ServerTransactions;
+import io.github.backstop.port.failure.CommitFailure;
+import io.github.backstop.port.failure.FailureCause;
+import io.github.backstop.port.failure.RootCauses;
 import jakarta.transaction.Status;
 import jakarta.transaction.Synchronization;
 import jakarta.transaction.TransactionSynchronizationRegistry;

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.overlay;
 
-import io.github.backstop.port.Activation;
-import io.github.backstop.port.settings.PortSettings;
-import io.github.backstop.ra.internal.threads.AdapterTime;
+import io.github.backstop.port.config.PortSettings;
+import io.github.backstop.ra.support.AdapterTime;
+import io.github.backstop.runtime.Activation;
 import java.time.Duration;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.overlay;
 
-import io.github.backstop.port.policy.DeliveryOutcome;
+import io.github.backstop.port.verdict.DeliveryOutcome;
 import java.util.concurrent.TimeUnit;
 import javax.transaction.xa.XAException;
 

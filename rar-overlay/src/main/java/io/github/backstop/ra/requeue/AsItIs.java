@@ -7,7 +7,7 @@ import io.github.backstop.formats.ClientExceptionReport;
 import io.github.backstop.formats.DataRepresentation;
 import io.github.backstop.formats.HeaderWalk;
 import io.github.backstop.formats.ReportData;
-import io.github.backstop.port.requeue.ExceptionReport;
+import io.github.backstop.port.verdict.ExceptionReport;
 import java.time.Clock;
 import java.util.Arrays;
 import java.util.Optional;

@@ -3,7 +3,7 @@ package io.github.backstop.ra.requeue;
 
 import io.github.backstop.formats.NameValue;
 import io.github.backstop.formats.NameValueFolder;
-import io.github.backstop.requeue.JmsTraits;
+import io.github.backstop.requeue.jms.JmsTraits;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

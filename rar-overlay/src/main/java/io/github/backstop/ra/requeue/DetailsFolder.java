@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.requeue;
 
+import io.github.backstop.formats.FolderEdit;
 import io.github.backstop.formats.Format;
 import io.github.backstop.formats.HeaderWalk;
 import io.github.backstop.formats.RulesAndFormattingHeader2;
 import io.github.backstop.formats.StructureOutput;
-import io.github.backstop.formats.internal.FolderEdit;
-import io.github.backstop.requeue.internal.EarlierDetails;
+import io.github.backstop.requeue.jms.EarlierDetails;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

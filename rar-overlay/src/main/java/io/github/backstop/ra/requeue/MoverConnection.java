@@ -4,14 +4,14 @@ package io.github.backstop.ra.requeue;
 import com.ibm.mq.MQException;
 import com.ibm.mq.MQQueueManager;
 import com.ibm.mq.constants.CMQC;
-import io.github.backstop.dlq.move.QueueCursor;
-import io.github.backstop.port.PortScheduler;
-import io.github.backstop.port.internal.threads.PortTime;
-import io.github.backstop.ra.internal.threads.OwnThreads;
-import io.github.backstop.ra.loader.ContextLoader;
+import io.github.backstop.connector.move.QueueCursor;
 import io.github.backstop.ra.mq.MqConnections;
 import io.github.backstop.ra.mq.MqFailure;
 import io.github.backstop.ra.mq.SideConnections;
+import io.github.backstop.ra.support.ContextLoader;
+import io.github.backstop.ra.support.OwnThreads;
+import io.github.backstop.runtime.PortScheduler;
+import io.github.backstop.runtime.PortTime;
 import java.time.Duration;
 
 /** A port's moves, one at a time, each on a shared connection. */

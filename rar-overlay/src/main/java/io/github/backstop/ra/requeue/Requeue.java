@@ -3,10 +3,10 @@ package io.github.backstop.ra.requeue;
 
 import com.ibm.mq.MQException;
 import com.ibm.mq.MQMessage;
-import io.github.backstop.dlq.move.MessageReference;
-import io.github.backstop.port.Activation;
-import io.github.backstop.port.policy.FailedDelivery;
+import io.github.backstop.connector.move.MessageReference;
+import io.github.backstop.port.failure.FailedDelivery;
 import io.github.backstop.ra.mq.MqConnections;
+import io.github.backstop.runtime.Activation;
 import jakarta.jms.Connection;
 import jakarta.jms.Message;
 

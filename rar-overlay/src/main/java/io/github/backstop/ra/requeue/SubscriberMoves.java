@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.requeue;
 
-import io.github.backstop.dlq.move.MessageReference;
-import io.github.backstop.port.Activation;
-import io.github.backstop.port.policy.FailedDelivery;
+import io.github.backstop.connector.move.MessageReference;
+import io.github.backstop.port.failure.FailedDelivery;
 import io.github.backstop.ra.mq.MqConnections;
 import io.github.backstop.ra.mq.SideConnections;
+import io.github.backstop.runtime.Activation;
 
 /**
  * For a subscriber whose publications move at BOTHRESH. The port makes the client's move if it may open the managed

@@ -4,7 +4,7 @@ package io.github.backstop.ra.requeue;
 import com.ibm.mq.MQException;
 import com.ibm.mq.MQMessage;
 import io.github.backstop.formats.ReportData;
-import io.github.backstop.port.requeue.ExceptionReport;
+import io.github.backstop.port.verdict.ExceptionReport;
 
 /** What is put for one message that cannot stay: itself, its dead letter, its exception report. */
 interface Writing {

@@ -6,7 +6,6 @@ import io.github.backstop.port.message.MessageRefusedException;
 import io.github.backstop.port.message.QueueDepth;
 import io.github.backstop.port.message.QueueSample;
 import io.github.backstop.port.message.WatchedQueues;
-import io.github.backstop.ra.internal.watch.MissingQueueException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;

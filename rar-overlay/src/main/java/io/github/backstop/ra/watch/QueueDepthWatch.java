@@ -1,12 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.watch;
 
-import io.github.backstop.port.PortScheduler;
-import io.github.backstop.port.PortWork;
 import io.github.backstop.port.message.QueueSample;
 import io.github.backstop.ra.config.QueueWatchSettings;
-import io.github.backstop.ra.internal.watch.ProbeNotes;
-import io.github.backstop.ra.log.AdapterMessage;
+import io.github.backstop.ra.support.AdapterMessage;
+import io.github.backstop.runtime.PortScheduler;
+import io.github.backstop.runtime.PortWork;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.watch;
 
-import io.github.backstop.port.internal.log.Counted;
-import io.github.backstop.port.internal.log.LogMessage;
-import io.github.backstop.port.internal.status.QueueFill;
+import io.github.backstop.common.log.Counted;
+import io.github.backstop.common.log.LogMessage;
 import io.github.backstop.port.message.MessagePlace;
 import io.github.backstop.port.message.QueueDepth;
 import io.github.backstop.port.message.QueueSample;
+import io.github.backstop.port.status.QueueFill;
 import io.github.backstop.ra.config.QueueWatchSettings;
-import io.github.backstop.ra.log.AdapterMessage;
+import io.github.backstop.ra.support.AdapterMessage;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.watch;
 
-import io.github.backstop.port.PortScheduler;
-import io.github.backstop.port.PortWork;
 import io.github.backstop.ra.config.QueueWatchSettings;
+import io.github.backstop.runtime.PortScheduler;
+import io.github.backstop.runtime.PortWork;
 import java.time.Clock;
 import java.util.HashMap;
 import java.util.Map;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.xa;
 
-import io.github.backstop.ra.internal.threads.OwnThreads;
+import io.github.backstop.ra.support.OwnThreads;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

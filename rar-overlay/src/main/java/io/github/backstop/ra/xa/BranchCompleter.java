@@ -1,15 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.xa;
 
-import io.github.backstop.connector.internal.KeepAliveRace;
-import io.github.backstop.port.internal.check.Finding;
-import io.github.backstop.port.internal.platform.PayaraRecovery;
-import io.github.backstop.port.internal.platform.ServerRecovery;
-import io.github.backstop.port.internal.threads.FullHeap;
-import io.github.backstop.port.settings.InvalidPropertyException;
+import io.github.backstop.common.FullHeap;
+import io.github.backstop.common.property.InvalidPropertyException;
+import io.github.backstop.connector.KeepAliveRace;
+import io.github.backstop.platform.PayaraRecovery;
+import io.github.backstop.platform.ServerRecovery;
+import io.github.backstop.port.check.Finding;
 import io.github.backstop.ra.config.AdapterBean;
 import io.github.backstop.ra.config.ConnectionSettings;
-import io.github.backstop.ra.internal.threads.OwnThreads;
+import io.github.backstop.ra.support.OwnThreads;
 import io.github.backstop.ra.xa.Decision.Outcome;
 import jakarta.jms.JMSException;
 import jakarta.jms.XAConnection;

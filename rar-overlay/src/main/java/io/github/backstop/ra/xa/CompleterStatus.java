@@ -1,9 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.xa;
 
-import io.github.backstop.port.internal.recovery.Orphans;
-import io.github.backstop.port.internal.recovery.OrphansMXBean;
-import io.github.backstop.ra.internal.xa.UndecidedBranches;
+import io.github.backstop.platform.recovery.Orphans;
+import io.github.backstop.platform.recovery.OrphansMXBean;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.xa;
 
-import io.github.backstop.port.internal.database.PartialCommits;
+import io.github.backstop.platform.recovery.PartialCommits;
 import io.github.backstop.ra.xa.Decision.Outcome;
 import java.time.Duration;
 import java.time.Instant;

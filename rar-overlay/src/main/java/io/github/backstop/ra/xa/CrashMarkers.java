@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.xa;
 
-import io.github.backstop.port.internal.recovery.CrashMarker;
-import io.github.backstop.port.internal.recovery.NodeIdGuard;
+import io.github.backstop.platform.recovery.CrashMarker;
+import io.github.backstop.platform.recovery.NodeIdGuard;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.xa;
 
-import io.github.backstop.port.internal.recovery.Directories;
+import io.github.backstop.platform.recovery.Directories;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.StringReader;

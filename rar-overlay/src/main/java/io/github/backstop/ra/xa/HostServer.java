@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.xa;
 
-import io.github.backstop.ra.internal.state.StateDirectory;
+import io.github.backstop.ra.support.StateDirectory;
 import java.nio.file.Path;
 import java.util.Properties;
 

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.xa;
 
-import io.github.backstop.connector.internal.KeepAliveRace;
+import io.github.backstop.connector.KeepAliveRace;
 import io.github.backstop.ra.config.ConnectionSettings;
-import io.github.backstop.ra.log.AdapterMessage;
 import io.github.backstop.ra.mq.MqConnections;
 import io.github.backstop.ra.mq.MqFailure;
+import io.github.backstop.ra.support.AdapterMessage;
 import jakarta.jms.JMSException;
 import jakarta.jms.XAConnection;
 import javax.transaction.xa.XAException;

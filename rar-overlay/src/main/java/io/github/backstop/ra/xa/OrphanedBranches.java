@@ -1,15 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.xa;
 
-import io.github.backstop.connector.internal.KeepAliveRace;
-import io.github.backstop.port.internal.check.Finding;
-import io.github.backstop.port.internal.check.Rule;
-import io.github.backstop.port.internal.platform.PayaraResync.Progress;
-import io.github.backstop.port.internal.platform.ServerRecovery;
-import io.github.backstop.port.internal.recovery.CrashMarker;
-import io.github.backstop.port.internal.recovery.Orphans;
-import io.github.backstop.port.internal.recovery.Orphans.Listing;
-import io.github.backstop.port.internal.recovery.OrphansMXBean;
+import io.github.backstop.connector.KeepAliveRace;
+import io.github.backstop.platform.PayaraResync.Progress;
+import io.github.backstop.platform.ServerRecovery;
+import io.github.backstop.platform.recovery.CrashMarker;
+import io.github.backstop.platform.recovery.Orphans;
+import io.github.backstop.platform.recovery.Orphans.Listing;
+import io.github.backstop.platform.recovery.OrphansMXBean;
+import io.github.backstop.port.check.Finding;
+import io.github.backstop.port.check.Rule;
 import io.github.backstop.ra.config.ConnectionSettings;
 import io.github.backstop.ra.mq.MqConnections;
 import jakarta.jms.JMSException;

@@ -3,10 +3,10 @@ package io.github.backstop.ra.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.backstop.common.property.PropertyDefinition;
+import io.github.backstop.common.property.PropertyTable;
 import io.github.backstop.connector.DestinationProperties;
 import io.github.backstop.formats.internal.BuildVersion;
-import io.github.backstop.port.settings.PropertyDefinition;
-import io.github.backstop.port.settings.PropertyTable;
 import io.github.backstop.ra.BackstopActivationSpec;
 import io.github.backstop.ra.BackstopListenerPort;
 import io.github.backstop.ra.BackstopQueue;

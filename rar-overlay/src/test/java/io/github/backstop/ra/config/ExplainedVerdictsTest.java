@@ -4,7 +4,7 @@ package io.github.backstop.ra.config;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.backstop.port.explain.Situation;
-import io.github.backstop.port.internal.rules.DestinationFacts;
+import io.github.backstop.port.rules.DestinationFacts;
 import java.util.HashMap;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

@@ -4,7 +4,7 @@ package io.github.backstop.ra.delegate;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.github.backstop.port.internal.platform.ActiveMqInternals;
+import io.github.backstop.platform.ActiveMqInternals;
 import io.github.backstop.ra.server.Ports;
 import io.github.backstop.ra.server.TestBean;
 import jakarta.resource.ResourceException;

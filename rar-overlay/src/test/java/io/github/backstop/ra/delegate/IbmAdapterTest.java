@@ -19,7 +19,7 @@ import io.github.backstop.ra.BackstopResourceAdapter;
 import io.github.backstop.ra.built.BuiltDelegate;
 import io.github.backstop.ra.built.BuiltSpec;
 import io.github.backstop.ra.config.ActivationConfig;
-import io.github.backstop.ra.internal.lifecycle.LeftBehind;
+import io.github.backstop.ra.lifecycle.LeftBehind;
 import io.github.backstop.ra.server.AdapterLog;
 import io.github.backstop.ra.server.Ports;
 import io.github.backstop.ra.server.TestBean;

@@ -5,15 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import io.github.backstop.port.ListenerPort;
-import io.github.backstop.port.settings.PortSettings;
+import io.github.backstop.port.config.PortSettings;
 import io.github.backstop.port.state.PortIdentity;
 import io.github.backstop.ra.config.ConnectionSettings;
-import io.github.backstop.ra.internal.threads.AdapterTime;
 import io.github.backstop.ra.mq.MqConnections;
 import io.github.backstop.ra.overlay.GatedEndpointFactory;
 import io.github.backstop.ra.requeue.SourceQueue;
 import io.github.backstop.ra.server.TestBean;
+import io.github.backstop.ra.support.AdapterTime;
+import io.github.backstop.runtime.ListenerPort;
 import jakarta.jms.JMSException;
 import java.time.Duration;
 import java.util.List;

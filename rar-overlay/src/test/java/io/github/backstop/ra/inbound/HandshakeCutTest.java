@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.github.backstop.ra.BackstopResourceAdapter;
 import io.github.backstop.ra.config.ConnectionSettings;
-import io.github.backstop.ra.internal.threads.OwnThreads;
 import io.github.backstop.ra.mq.MqConnections;
 import io.github.backstop.ra.mq.MqFailure;
+import io.github.backstop.ra.support.OwnThreads;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.InetAddress;

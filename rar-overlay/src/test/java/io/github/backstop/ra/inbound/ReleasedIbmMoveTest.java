@@ -9,7 +9,7 @@ import com.ibm.mq.constants.CMQC;
 import io.github.backstop.formats.MessageDescriptor;
 import io.github.backstop.formats.StructureInput;
 import io.github.backstop.port.management.ListenerPortMXBean;
-import io.github.backstop.requeue.JmsTraits;
+import io.github.backstop.requeue.jms.JmsTraits;
 import jakarta.jms.Message;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.inbound;
 
-import static io.github.backstop.port.internal.database.DatabaseFault.CONNECTION_LOST;
-import static io.github.backstop.port.internal.database.DatabaseFault.REFUSED;
-import static io.github.backstop.port.internal.database.DatabaseFault.UNREACHABLE;
+import static io.github.backstop.platform.recovery.DatabaseFault.CONNECTION_LOST;
+import static io.github.backstop.platform.recovery.DatabaseFault.REFUSED;
+import static io.github.backstop.platform.recovery.DatabaseFault.UNREACHABLE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.github.backstop.port.internal.database.DataSourceChannel;
-import io.github.backstop.port.internal.database.DatabaseFault;
+import io.github.backstop.platform.recovery.DataSourceChannel;
+import io.github.backstop.platform.recovery.DatabaseFault;
 import io.github.backstop.port.management.ListenerPortMXBean;
 import io.github.backstop.port.management.OpenWaitingGroup;
 import io.github.backstop.ra.BackstopActivationSpec;

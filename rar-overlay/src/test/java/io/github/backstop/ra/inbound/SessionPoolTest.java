@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import io.github.backstop.ra.internal.threads.AdapterTime;
+import io.github.backstop.ra.support.AdapterTime;
 import jakarta.jms.JMSException;
 import java.util.Collections;
 import java.util.IdentityHashMap;

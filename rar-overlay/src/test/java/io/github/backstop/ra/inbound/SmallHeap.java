@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.backstop.ra.BackstopActivationSpec;
 import io.github.backstop.ra.BackstopResourceAdapter;
-import io.github.backstop.ra.internal.threads.OwnThreads;
 import io.github.backstop.ra.server.Ports;
 import io.github.backstop.ra.server.TestBean;
 import io.github.backstop.ra.server.TestServer;
+import io.github.backstop.ra.support.OwnThreads;
 import io.github.backstop.testing.Waits;
 import jakarta.resource.ResourceException;
 import java.io.BufferedReader;

@@ -4,10 +4,10 @@ package io.github.backstop.ra.inbound;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.github.backstop.port.ListenerPort;
 import io.github.backstop.port.management.ListenerPortMXBean;
 import io.github.backstop.ra.BackstopResourceAdapter;
 import io.github.backstop.ra.server.TestBean;
+import io.github.backstop.runtime.ListenerPort;
 import io.github.backstop.testing.Waits;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;

@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import io.github.backstop.port.internal.check.Finding;
+import io.github.backstop.port.check.Finding;
 import io.github.backstop.port.management.ListenerPortMXBean;
 import io.github.backstop.ra.BackstopActivationSpec;
 import io.github.backstop.ra.access.QueueAccessMXBean;
+import io.github.backstop.ra.check.CheckMXBean;
 import io.github.backstop.ra.config.ConnectionSettings;
-import io.github.backstop.ra.internal.check.CheckMXBean;
 import io.github.backstop.ra.mq.MqConnections;
 import io.github.backstop.ra.server.Ports;
 import io.github.backstop.ra.server.TestBean;

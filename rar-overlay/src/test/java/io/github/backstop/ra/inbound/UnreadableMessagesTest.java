@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.ibm.mq.constants.CMQC;
-import io.github.backstop.port.internal.privacy.Privacy;
+import io.github.backstop.common.privacy.Privacy;
 import io.github.backstop.port.management.ListenerPortMXBean;
 import io.github.backstop.qmgr.record.Verb;
 import io.github.backstop.ra.server.AdapterLog;

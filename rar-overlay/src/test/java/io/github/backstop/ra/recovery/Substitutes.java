@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.recovery;
 
-import io.github.backstop.port.internal.platform.PoolDatabase;
+import io.github.backstop.platform.PoolDatabase;
 import io.github.backstop.ra.mq.MqConnections;
 import jakarta.jms.JMSException;
 import jakarta.jms.XAConnection;

@@ -3,10 +3,10 @@ package io.github.backstop.ra.requeue;
 
 import com.ibm.mq.MQException;
 import com.ibm.mq.MQQueueManager;
-import io.github.backstop.dlq.move.QueueCursor;
-import io.github.backstop.port.requeue.RequeueRule;
-import io.github.backstop.port.requeue.Step;
-import io.github.backstop.requeue.FailureDetails;
+import io.github.backstop.connector.move.QueueCursor;
+import io.github.backstop.port.verdict.RequeueRule;
+import io.github.backstop.port.verdict.Step;
+import io.github.backstop.requeue.jms.FailureDetails;
 
 /**
  * The engine moves a message that IBM's client would never let it see: one that cannot be parsed is moved by the client

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.server;
 
-import io.github.backstop.ra.internal.log.RepeatedWarnings;
+import io.github.backstop.ra.support.RepeatedWarnings;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.logging.Handler;

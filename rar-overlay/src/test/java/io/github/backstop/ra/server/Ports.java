@@ -3,8 +3,8 @@ package io.github.backstop.ra.server;
 
 import static org.awaitility.Awaitility.await;
 
-import io.github.backstop.port.management.LeftPort;
 import io.github.backstop.port.management.ListenerPortMXBean;
+import io.github.backstop.runtime.jmx.LeftPort;
 import java.lang.management.ManagementFactory;
 import java.util.Map;
 import java.util.Set;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.server;
 
-import io.github.backstop.ra.internal.lifecycle.LeftBehind;
+import io.github.backstop.ra.lifecycle.LeftBehind;
 import jakarta.resource.spi.BootstrapContext;
 import jakarta.resource.spi.XATerminator;
 import jakarta.resource.spi.work.ExecutionContext;

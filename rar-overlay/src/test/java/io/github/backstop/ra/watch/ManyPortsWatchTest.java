@@ -8,7 +8,6 @@ import io.github.backstop.port.message.MessageRefusedException;
 import io.github.backstop.port.message.QueueDepth;
 import io.github.backstop.port.message.QueueSample;
 import io.github.backstop.ra.config.QueueWatchSettings;
-import io.github.backstop.ra.internal.watch.ProbeNotes;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;

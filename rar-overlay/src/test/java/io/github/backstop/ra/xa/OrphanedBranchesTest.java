@@ -3,9 +3,9 @@ package io.github.backstop.ra.xa;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.backstop.port.internal.check.Finding;
-import io.github.backstop.port.internal.platform.PayaraResync.Progress;
-import io.github.backstop.port.internal.platform.ServerRecovery;
+import io.github.backstop.platform.PayaraResync.Progress;
+import io.github.backstop.platform.ServerRecovery;
+import io.github.backstop.port.check.Finding;
 import io.github.backstop.qmgr.EmbeddedQueueManager;
 import io.github.backstop.ra.BackstopResourceAdapter;
 import io.github.backstop.ra.config.ConnectionSettings;

@@ -29,7 +29,7 @@ class RecoveryUnderNewHostNameTest {
     private static final String RECOVERED = "recovery goes on";
     private static final Path CRASH_MARKER = Path.of("src/test/resources/released/4258050b/QM1.active");
     private static final Path OLD_HOSTS_ID =
-            Path.of("../libraries/listener-port/src/test/resources/released/0.11.0/server.node-id");
+            Path.of("../libraries/platform/src/test/resources/released/0.11.0/server.node-id");
 
     /** On the tests' own class path, these would make every test look like this server. */
     private static final Map<String, String> PAYARA = Map.of(

@@ -12,7 +12,7 @@ class NothingHiddenIT {
     @ParameterizedTest
     @ValueSource(strings = {"com.ibm.mq.jakarta.jms.MQConnectionFactory",
         "io.github.backstop.ra.BackstopResourceAdapter",
-        "io.github.backstop.port.ListenerPort", "io.github.backstop.ejb.DeliveryFailureInterceptor",
+        "io.github.backstop.runtime.ListenerPort", "io.github.backstop.ejb.DeliveryFailureInterceptor",
         "io.github.backstop.dlq.DeadLetterHandler",
         "io.github.backstop.qmgr.EmbeddedQueueManager", "io.github.backstop.formats.MessageDescriptor",
         "io.github.backstop.it.beans.ScriptedBean", "org.apache.activemq.ra.ActiveMQResourceAdapter",

@@ -8,7 +8,7 @@ import static org.awaitility.Awaitility.await;
 import io.github.backstop.port.management.ListenerPortMXBean;
 import io.github.backstop.port.management.OpenMessage;
 import io.github.backstop.ra.server.TestBean;
-import io.github.backstop.requeue.JmsTraits;
+import io.github.backstop.requeue.jms.JmsTraits;
 import jakarta.jms.DeliveryMode;
 import java.net.URL;
 import java.nio.file.Path;

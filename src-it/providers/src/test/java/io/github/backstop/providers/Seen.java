@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.providers;
 
-import io.github.backstop.port.internal.platform.ProviderNames;
+import io.github.backstop.platform.ProviderNames;
 import jakarta.jms.BytesMessage;
 import jakarta.jms.JMSException;
 import jakarta.jms.MapMessage;

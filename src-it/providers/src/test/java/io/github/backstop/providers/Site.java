@@ -4,10 +4,10 @@ package io.github.backstop.providers;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.github.backstop.fleet.internal.queues.ContentFilter;
-import io.github.backstop.fleet.internal.queues.PortDirectory;
-import io.github.backstop.fleet.internal.queues.QueueSession;
-import io.github.backstop.fleet.internal.queues.ScannedMessage;
+import io.github.backstop.fleet.queues.ContentFilter;
+import io.github.backstop.fleet.queues.PortDirectory;
+import io.github.backstop.fleet.queues.QueueSession;
+import io.github.backstop.fleet.queues.ScannedMessage;
 import io.github.backstop.port.management.ListenerPortMXBean;
 import io.github.backstop.ra.BackstopActivationSpec;
 import io.github.backstop.ra.BackstopResourceAdapter;

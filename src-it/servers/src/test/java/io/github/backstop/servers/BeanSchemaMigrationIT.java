@@ -3,8 +3,8 @@ package io.github.backstop.servers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.backstop.migration.application.XmlDocuments;
 import io.github.backstop.migration.cell.Cell;
-import io.github.backstop.migration.internal.XmlDocuments;
 import io.github.backstop.migration.plan.Planner;
 import io.github.backstop.migration.plan.ServerPlan;
 import io.github.backstop.migration.write.AsadminCommands;

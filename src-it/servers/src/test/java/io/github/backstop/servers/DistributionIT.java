@@ -4,7 +4,7 @@ package io.github.backstop.servers;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.github.backstop.port.event.JournalSpool;
+import io.github.backstop.port.journal.JournalSpool;
 import io.github.backstop.testing.FreePorts;
 import java.io.IOException;
 import java.io.Writer;

@@ -3,8 +3,8 @@ package io.github.backstop.servers;
 
 import static java.util.Map.entry;
 
-import io.github.backstop.edition.internal.ArchiveConverter;
-import io.github.backstop.edition.internal.RenamedSources;
+import io.github.backstop.edition.ArchiveConverter;
+import io.github.backstop.edition.RenamedSources;
 import io.micrometer.common.KeyValue;
 import io.micrometer.observation.Observation;
 import java.io.IOException;

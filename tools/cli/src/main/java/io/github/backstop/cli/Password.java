@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.cli;
 
+import io.github.backstop.formats.text.PasswordFile;
 import io.github.backstop.formats.text.TextFileException;
-import io.github.backstop.formats.text.internal.PasswordFile;
 import java.io.Console;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -3,9 +3,9 @@ package io.github.backstop.command;
 
 import com.ibm.mq.MQException;
 import io.github.backstop.cli.CommandTree;
+import io.github.backstop.command.client.Client;
+import io.github.backstop.command.client.InstallClientCommand;
 import io.github.backstop.command.doctor.DoctorCommand;
-import io.github.backstop.command.internal.client.Client;
-import io.github.backstop.command.internal.client.InstallClientCommand;
 import io.github.backstop.dlq.ClientLocale;
 import io.github.backstop.dlq.DlqCommand;
 import io.github.backstop.migration.MigrateCommand;

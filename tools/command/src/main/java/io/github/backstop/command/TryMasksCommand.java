@@ -2,10 +2,10 @@
 package io.github.backstop.command;
 
 import io.github.backstop.cli.ExitCode;
+import io.github.backstop.common.log.SafeText;
+import io.github.backstop.common.privacy.Privacy;
 import io.github.backstop.formats.text.TextFormat;
 import io.github.backstop.formats.text.TextReader;
-import io.github.backstop.port.internal.privacy.Privacy;
-import io.github.backstop.port.text.SafeText;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;

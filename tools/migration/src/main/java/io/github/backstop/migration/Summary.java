@@ -1,17 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.migration;
 
-import io.github.backstop.migration.internal.Verdict;
+import io.github.backstop.common.log.SafeText;
+import io.github.backstop.migration.application.Verdict;
 import io.github.backstop.migration.plan.DataSourcePlan;
 import io.github.backstop.migration.plan.DestinationPlan;
 import io.github.backstop.migration.plan.Placeholder;
 import io.github.backstop.migration.plan.PoolPlan;
 import io.github.backstop.migration.plan.PortPlan;
 import io.github.backstop.migration.plan.ServerPlan;
+import io.github.backstop.migration.write.Advice;
 import io.github.backstop.migration.write.Counts;
-import io.github.backstop.migration.write.internal.Advice;
-import io.github.backstop.migration.write.internal.VerdictLines;
-import io.github.backstop.port.text.SafeText;
+import io.github.backstop.migration.write.VerdictLines;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import org.json.JSONArray;

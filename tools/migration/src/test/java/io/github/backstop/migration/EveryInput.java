@@ -4,8 +4,8 @@ package io.github.backstop.migration;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
+import io.github.backstop.migration.application.Namespace;
 import io.github.backstop.migration.cell.Cell;
-import io.github.backstop.migration.internal.Namespace;
 import io.github.backstop.migration.plan.Planner;
 import io.github.backstop.migration.plan.ServerPlan;
 import io.github.backstop.migration.write.AdapterJudge;

@@ -3,9 +3,9 @@ package io.github.backstop.migration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.backstop.connector.internal.authority.Authority;
-import io.github.backstop.connector.internal.authority.Feature;
-import io.github.backstop.connector.internal.authority.Resource;
+import io.github.backstop.connector.authority.Authority;
+import io.github.backstop.connector.authority.Feature;
+import io.github.backstop.connector.authority.Resource;
 import io.github.backstop.qmgr.EmbeddedQueueManager;
 import java.io.BufferedReader;
 import java.io.ByteArrayOutputStream;

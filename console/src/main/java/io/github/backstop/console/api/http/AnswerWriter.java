@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.console.api.http;
 
+import io.github.backstop.common.log.SafeText;
 import io.github.backstop.console.privacy.LimitedView;
 import io.github.backstop.console.security.Caller;
 import io.github.backstop.console.text.PlainText;
 import io.github.backstop.console.web.ApiAnswer;
-import io.github.backstop.port.text.SafeText;
 import jakarta.json.JsonObject;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.container.ContainerRequestContext;

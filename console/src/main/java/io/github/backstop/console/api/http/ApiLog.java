@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.console.api.http;
 
-import io.github.backstop.port.text.SafeText;
+import io.github.backstop.common.log.SafeText;
 
 /** Logs the failures that the API did not expect. */
 final class ApiLog {

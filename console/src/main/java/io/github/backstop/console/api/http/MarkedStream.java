@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.console.api.http;
 
-import io.github.backstop.fleet.internal.jmx.PortRefusedException;
+import io.github.backstop.common.log.SafeText;
+import io.github.backstop.fleet.ports.PortRefusedException;
 import io.github.backstop.formats.internal.TextCut;
-import io.github.backstop.port.text.SafeText;
 import jakarta.ws.rs.core.StreamingOutput;
 import java.io.IOException;
 import java.io.OutputStream;

@@ -4,7 +4,7 @@ package io.github.backstop.console.api.http;
 import io.github.backstop.console.api.model.Message;
 import io.github.backstop.console.log.ConsoleMessage;
 import io.github.backstop.console.security.Caller;
-import io.github.backstop.fleet.internal.jmx.NoSuchPortException;
+import io.github.backstop.fleet.ports.NoSuchPortException;
 import jakarta.servlet.http.HttpServletRequest;
 import java.util.function.UnaryOperator;
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.console.api.http;
 
+import io.github.backstop.common.log.SafeText;
 import io.github.backstop.console.api.model.JobList;
 import io.github.backstop.console.api.model.JournalPage;
 import io.github.backstop.console.api.model.RedriveStatus;
@@ -17,7 +18,6 @@ import io.github.backstop.console.failures.SearchProgress;
 import io.github.backstop.console.pages.html.ConsoleVersion;
 import io.github.backstop.console.pages.html.Format;
 import io.github.backstop.formats.internal.TextCut;
-import io.github.backstop.port.text.SafeText;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.core.MultivaluedMap;
 import java.net.URLEncoder;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.console.api.model;
 
-import io.github.backstop.fleet.internal.queues.MessageContent;
+import io.github.backstop.fleet.queues.MessageContent;
 import io.github.backstop.formats.internal.TextCut;
 import java.nio.charset.Charset;
 import java.util.HexFormat;

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.console.api.model;
 
-import io.github.backstop.fleet.internal.journal.JournalEntry;
-import io.github.backstop.fleet.internal.journal.JournalStatus;
+import io.github.backstop.fleet.journal.JournalEntry;
+import io.github.backstop.fleet.journal.JournalStatus;
 import java.util.List;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 

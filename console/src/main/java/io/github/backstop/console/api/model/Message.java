@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.console.api.model;
 
-import io.github.backstop.fleet.internal.text.ShortText;
+import io.github.backstop.fleet.text.ShortText;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
 /** The result of an action, or the reason for a refusal. */

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.console.api.model;
 
-import io.github.backstop.fleet.internal.text.ShortText;
+import io.github.backstop.fleet.text.ShortText;
 import java.lang.reflect.RecordComponent;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.console.api.model;
 
-import io.github.backstop.fleet.internal.member.Diagnoses;
-import io.github.backstop.fleet.internal.member.Diagnosis;
-import io.github.backstop.fleet.internal.member.FleetPort;
-import io.github.backstop.fleet.internal.ports.MoverView;
-import io.github.backstop.fleet.internal.ports.PortSignals;
-import io.github.backstop.fleet.internal.ports.PortView;
-import io.github.backstop.fleet.internal.ports.QueueSignal;
+import io.github.backstop.fleet.member.Diagnoses;
+import io.github.backstop.fleet.member.Diagnosis;
+import io.github.backstop.fleet.member.FleetPort;
+import io.github.backstop.fleet.ports.MoverView;
+import io.github.backstop.fleet.ports.PortSignals;
+import io.github.backstop.fleet.ports.PortView;
+import io.github.backstop.fleet.ports.QueueSignal;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.console.api.model;
 
-import io.github.backstop.fleet.internal.ports.MemberView;
-import io.github.backstop.fleet.internal.ports.PortSignals;
-import io.github.backstop.fleet.internal.ports.QueueSignal;
+import io.github.backstop.fleet.ports.MemberView;
+import io.github.backstop.fleet.ports.PortSignals;
+import io.github.backstop.fleet.ports.QueueSignal;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
 /** One queue manager of a port that reads a whole group. */

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.console.api.model;
 
-import io.github.backstop.fleet.internal.ports.WaitingGroup;
-import io.github.backstop.fleet.internal.ports.WaitingMessage;
+import io.github.backstop.fleet.ports.WaitingGroup;
+import io.github.backstop.fleet.ports.WaitingMessage;
 import java.util.List;
 import java.util.Map;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;

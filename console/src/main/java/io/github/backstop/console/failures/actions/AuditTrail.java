@@ -3,8 +3,8 @@ package io.github.backstop.console.failures.actions;
 
 import io.github.backstop.console.failures.FailedMessage;
 import io.github.backstop.console.failures.Requester;
-import io.github.backstop.fleet.internal.journal.Journal;
-import io.github.backstop.fleet.internal.journal.OperatorAction;
+import io.github.backstop.fleet.journal.Journal;
+import io.github.backstop.fleet.journal.OperatorAction;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

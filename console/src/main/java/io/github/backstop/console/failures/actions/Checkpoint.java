@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.console.failures.actions;
 
-import io.github.backstop.fleet.internal.journal.OperatorAction;
+import io.github.backstop.fleet.journal.OperatorAction;
 import java.util.List;
 import java.util.Map;
 

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.console.failures.actions;
 
+import io.github.backstop.common.log.Counted;
 import io.github.backstop.console.failures.QueueRange;
-import io.github.backstop.fleet.internal.jmx.PortRefusedException;
-import io.github.backstop.fleet.internal.queues.Described;
-import io.github.backstop.fleet.internal.queues.PortRoute;
-import io.github.backstop.fleet.internal.queues.QueueSession;
-import io.github.backstop.port.internal.log.Counted;
+import io.github.backstop.fleet.ports.PortRefusedException;
+import io.github.backstop.fleet.queues.Described;
+import io.github.backstop.fleet.queues.PortRoute;
+import io.github.backstop.fleet.queues.QueueSession;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;

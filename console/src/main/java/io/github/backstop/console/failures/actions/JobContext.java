@@ -2,8 +2,8 @@
 package io.github.backstop.console.failures.actions;
 
 import io.github.backstop.console.failures.index.Indexer;
-import io.github.backstop.fleet.internal.journal.Journal;
-import io.github.backstop.fleet.internal.queues.PortDirectory;
+import io.github.backstop.fleet.journal.Journal;
+import io.github.backstop.fleet.queues.PortDirectory;
 
 /** What every job of a server works with. */
 record JobContext(Indexer indexer, PortDirectory ports, Journal journal) {

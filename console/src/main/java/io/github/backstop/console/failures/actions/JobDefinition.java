@@ -6,7 +6,7 @@ import io.github.backstop.console.failures.JobState;
 import io.github.backstop.console.failures.JobStatus;
 import io.github.backstop.console.failures.MessageQuery;
 import io.github.backstop.console.failures.Selection;
-import io.github.backstop.fleet.internal.queues.Action;
+import io.github.backstop.fleet.queues.Action;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;

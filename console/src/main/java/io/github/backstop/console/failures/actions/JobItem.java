@@ -2,10 +2,10 @@
 package io.github.backstop.console.failures.actions;
 
 import io.github.backstop.console.deadletters.RedriveSelection;
-import io.github.backstop.fleet.internal.journal.MessageKey;
-import io.github.backstop.fleet.internal.queues.Action;
-import io.github.backstop.fleet.internal.queues.Descriptor;
-import io.github.backstop.fleet.internal.queues.Transfer;
+import io.github.backstop.fleet.journal.MessageKey;
+import io.github.backstop.fleet.queues.Action;
+import io.github.backstop.fleet.queues.Descriptor;
+import io.github.backstop.fleet.queues.Transfer;
 import java.util.Optional;
 
 /**

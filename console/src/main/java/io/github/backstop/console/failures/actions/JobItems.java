@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.console.failures.actions;
 
-import io.github.backstop.fleet.internal.journal.Sql;
-import io.github.backstop.fleet.internal.queues.Descriptor;
+import io.github.backstop.fleet.journal.Sql;
+import io.github.backstop.fleet.queues.Descriptor;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;

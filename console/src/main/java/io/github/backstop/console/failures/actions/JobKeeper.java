@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.console.failures.actions;
 
+import io.github.backstop.common.FullHeap;
 import io.github.backstop.console.failures.JobState;
 import io.github.backstop.console.failures.index.FailuresMessage;
-import io.github.backstop.fleet.internal.jmx.PortRefusedException;
-import io.github.backstop.fleet.internal.journal.JournalUnavailableException;
-import io.github.backstop.fleet.internal.journal.SharedDatabase;
-import io.github.backstop.fleet.internal.queues.Action;
-import io.github.backstop.port.internal.threads.FullHeap;
+import io.github.backstop.fleet.journal.JournalUnavailableException;
+import io.github.backstop.fleet.journal.SharedDatabase;
+import io.github.backstop.fleet.ports.PortRefusedException;
+import io.github.backstop.fleet.queues.Action;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.console.failures.actions;
 
-import io.github.backstop.port.internal.log.LogMessage;
+import io.github.backstop.common.log.LogMessage;
 
 /** What the jobs log, apart from the audit. */
 final class JobMessage {

@@ -2,7 +2,7 @@
 package io.github.backstop.console.failures.actions;
 
 import io.github.backstop.console.failures.JobState;
-import io.github.backstop.fleet.internal.journal.OperatorAction;
+import io.github.backstop.fleet.journal.OperatorAction;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;

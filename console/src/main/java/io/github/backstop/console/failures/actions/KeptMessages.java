@@ -3,12 +3,12 @@ package io.github.backstop.console.failures.actions;
 
 import io.github.backstop.console.failures.NoTrashException;
 import io.github.backstop.console.failures.query.TrashContents;
-import io.github.backstop.fleet.internal.journal.JournalUnavailableException;
-import io.github.backstop.fleet.internal.journal.SharedDatabase;
-import io.github.backstop.fleet.internal.queues.Action;
-import io.github.backstop.fleet.internal.queues.Described;
-import io.github.backstop.fleet.internal.queues.PortQueues;
-import io.github.backstop.fleet.internal.queues.QueueSession;
+import io.github.backstop.fleet.journal.JournalUnavailableException;
+import io.github.backstop.fleet.journal.SharedDatabase;
+import io.github.backstop.fleet.queues.Action;
+import io.github.backstop.fleet.queues.Described;
+import io.github.backstop.fleet.queues.PortQueues;
+import io.github.backstop.fleet.queues.QueueSession;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.console.failures.actions;
 
+import io.github.backstop.common.log.Counted;
 import io.github.backstop.console.failures.JobStatus;
-import io.github.backstop.fleet.internal.jmx.PortRefusedException;
-import io.github.backstop.port.internal.log.Counted;
+import io.github.backstop.fleet.ports.PortRefusedException;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.console.failures.actions;
 
-import io.github.backstop.fleet.internal.queues.MessageContent;
-import io.github.backstop.fleet.internal.queues.QueueSession;
-import io.github.backstop.port.internal.privacy.Privacy;
+import io.github.backstop.common.privacy.Privacy;
+import io.github.backstop.fleet.queues.MessageContent;
+import io.github.backstop.fleet.queues.QueueSession;
 import java.nio.ByteBuffer;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;

@@ -2,7 +2,7 @@
 package io.github.backstop.console.failures.actions;
 
 import io.github.backstop.console.failures.JobState;
-import io.github.backstop.fleet.internal.journal.Journal;
+import io.github.backstop.fleet.journal.Journal;
 import java.util.List;
 
 /** For a job that starts while the database is down. Only this server knows it, and its log holds the announcements. */

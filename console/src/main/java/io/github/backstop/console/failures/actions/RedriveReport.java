@@ -3,9 +3,9 @@ package io.github.backstop.console.failures.actions;
 
 import io.github.backstop.console.deadletters.DeadLetters;
 import io.github.backstop.console.failures.JobState;
-import io.github.backstop.fleet.internal.jmx.NoSuchPortException;
-import io.github.backstop.fleet.internal.jmx.PortRefusedException;
-import io.github.backstop.port.internal.redrive.RedriveMessage;
+import io.github.backstop.fleet.ports.NoSuchPortException;
+import io.github.backstop.fleet.ports.PortRefusedException;
+import io.github.backstop.port.management.RedriveMessage;
 import java.util.ArrayList;
 import java.util.List;
 

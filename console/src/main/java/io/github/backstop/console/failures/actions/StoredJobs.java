@@ -3,12 +3,12 @@ package io.github.backstop.console.failures.actions;
 
 import io.github.backstop.console.failures.JobState;
 import io.github.backstop.console.failures.JobStatus;
-import io.github.backstop.fleet.internal.jmx.PortRefusedException;
-import io.github.backstop.fleet.internal.journal.JournalUnavailableException;
-import io.github.backstop.fleet.internal.journal.SharedDatabase;
-import io.github.backstop.fleet.internal.journal.Sql;
-import io.github.backstop.fleet.internal.queues.Action;
-import io.github.backstop.port.internal.redrive.RedriveMessage;
+import io.github.backstop.fleet.journal.JournalUnavailableException;
+import io.github.backstop.fleet.journal.SharedDatabase;
+import io.github.backstop.fleet.journal.Sql;
+import io.github.backstop.fleet.ports.PortRefusedException;
+import io.github.backstop.fleet.queues.Action;
+import io.github.backstop.port.management.RedriveMessage;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;

@@ -2,8 +2,8 @@
 package io.github.backstop.console.failures.actions;
 
 import io.github.backstop.console.failures.index.TrackedQueue;
-import io.github.backstop.fleet.internal.queues.ListenerPortMXBean;
-import io.github.backstop.fleet.internal.queues.PortQueues;
+import io.github.backstop.fleet.queues.ListenerPortMXBean;
+import io.github.backstop.fleet.queues.PortQueues;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;

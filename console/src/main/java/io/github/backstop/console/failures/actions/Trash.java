@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.console.failures.actions;
 
-import io.github.backstop.fleet.internal.journal.SharedDatabase;
-import io.github.backstop.fleet.internal.queues.Action;
-import io.github.backstop.fleet.internal.queues.Described;
-import io.github.backstop.fleet.internal.queues.FailureQueue;
-import io.github.backstop.fleet.internal.queues.PortDirectory;
-import io.github.backstop.fleet.internal.queues.PortRoute;
-import io.github.backstop.fleet.internal.queues.SessionGroup;
+import io.github.backstop.fleet.journal.SharedDatabase;
+import io.github.backstop.fleet.queues.Action;
+import io.github.backstop.fleet.queues.Described;
+import io.github.backstop.fleet.queues.FailureQueue;
+import io.github.backstop.fleet.queues.PortDirectory;
+import io.github.backstop.fleet.queues.PortRoute;
+import io.github.backstop.fleet.queues.SessionGroup;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;

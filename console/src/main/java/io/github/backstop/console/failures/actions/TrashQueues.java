@@ -1,18 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.console.failures.actions;
 
+import io.github.backstop.common.ServerProperties;
 import io.github.backstop.console.failures.NoTrashException;
 import io.github.backstop.console.failures.index.TrackedQueue;
 import io.github.backstop.console.text.Refusals;
-import io.github.backstop.fleet.internal.jmx.PortRefusedException;
-import io.github.backstop.fleet.internal.journal.Journal;
-import io.github.backstop.fleet.internal.queues.FailureQueue;
-import io.github.backstop.fleet.internal.queues.PortQueues;
-import io.github.backstop.fleet.internal.queues.QueueName;
-import io.github.backstop.fleet.internal.queues.QueueSession;
-import io.github.backstop.port.internal.environment.ServerProperties;
-import io.github.backstop.port.internal.origin.TrashName;
-import io.github.backstop.port.internal.status.SubscriptionQueues;
+import io.github.backstop.fleet.journal.Journal;
+import io.github.backstop.fleet.ports.PortRefusedException;
+import io.github.backstop.fleet.queues.FailureQueue;
+import io.github.backstop.fleet.queues.PortQueues;
+import io.github.backstop.fleet.queues.QueueName;
+import io.github.backstop.fleet.queues.QueueSession;
+import io.github.backstop.port.failure.TrashName;
+import io.github.backstop.port.status.SubscriptionQueues;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

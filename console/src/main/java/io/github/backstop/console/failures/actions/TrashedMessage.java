@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.console.failures.actions;
 
-import io.github.backstop.fleet.internal.journal.MessageKey;
-import io.github.backstop.fleet.internal.queues.FailureQueue;
-import io.github.backstop.fleet.internal.queues.ScannedMessage;
+import io.github.backstop.fleet.journal.MessageKey;
+import io.github.backstop.fleet.queues.FailureQueue;
+import io.github.backstop.fleet.queues.ScannedMessage;
 
 /**
  * A message without a mark on a trash queue.

@@ -2,15 +2,15 @@
 package io.github.backstop.console.failures.actions;
 
 import io.github.backstop.console.failures.actions.TrashedMessage.Identity;
-import io.github.backstop.fleet.internal.journal.SharedDatabase;
-import io.github.backstop.fleet.internal.queues.ContentFilter;
-import io.github.backstop.fleet.internal.queues.Described;
-import io.github.backstop.fleet.internal.queues.FailureQueue;
-import io.github.backstop.fleet.internal.queues.PortDirectory;
-import io.github.backstop.fleet.internal.queues.PortRoute;
-import io.github.backstop.fleet.internal.queues.QueueSession;
-import io.github.backstop.fleet.internal.queues.ScannedMessage;
-import io.github.backstop.fleet.internal.queues.SessionGroup;
+import io.github.backstop.fleet.journal.SharedDatabase;
+import io.github.backstop.fleet.queues.ContentFilter;
+import io.github.backstop.fleet.queues.Described;
+import io.github.backstop.fleet.queues.FailureQueue;
+import io.github.backstop.fleet.queues.PortDirectory;
+import io.github.backstop.fleet.queues.PortRoute;
+import io.github.backstop.fleet.queues.QueueSession;
+import io.github.backstop.fleet.queues.ScannedMessage;
+import io.github.backstop.fleet.queues.SessionGroup;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;

@@ -2,8 +2,8 @@
 package io.github.backstop.console.failures.index;
 
 import io.github.backstop.console.failures.FailedMessage;
-import io.github.backstop.port.internal.cause.Cause;
-import io.github.backstop.port.internal.origin.Source;
+import io.github.backstop.port.failure.Cause;
+import io.github.backstop.port.failure.Source;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.Set;

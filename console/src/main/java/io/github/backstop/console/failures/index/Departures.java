@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.console.failures.index;
 
-import io.github.backstop.fleet.internal.journal.HistoryQuery;
-import io.github.backstop.fleet.internal.journal.JournalEntry;
-import io.github.backstop.fleet.internal.journal.JournalUnavailableException;
-import io.github.backstop.fleet.internal.queues.QueueSession;
+import io.github.backstop.fleet.journal.HistoryQuery;
+import io.github.backstop.fleet.journal.JournalEntry;
+import io.github.backstop.fleet.journal.JournalUnavailableException;
+import io.github.backstop.fleet.queues.QueueSession;
 import java.time.Instant;
 import java.util.BitSet;
 import java.util.List;

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.console.failures.index;
 
-import io.github.backstop.fleet.internal.jmx.PortRefusedException;
-import io.github.backstop.port.internal.log.LogMessage;
-import io.github.backstop.port.text.SafeText;
+import io.github.backstop.common.log.LogMessage;
+import io.github.backstop.common.log.SafeText;
+import io.github.backstop.fleet.ports.PortRefusedException;
 
 /** What the failed-message services log, apart from the audit. */
 public final class FailuresMessage {

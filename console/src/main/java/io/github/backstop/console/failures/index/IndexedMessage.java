@@ -2,9 +2,9 @@
 package io.github.backstop.console.failures.index;
 
 import io.github.backstop.console.failures.FailedMessage;
-import io.github.backstop.port.internal.cause.Cause;
-import io.github.backstop.port.internal.cause.Variant;
-import io.github.backstop.port.internal.origin.Source;
+import io.github.backstop.port.failure.Cause;
+import io.github.backstop.port.failure.Source;
+import io.github.backstop.port.failure.Variant;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -1,16 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.console.failures.index;
 
+import io.github.backstop.common.FullHeap;
 import io.github.backstop.console.failures.Freshness;
 import io.github.backstop.console.failures.MessageQuery;
-import io.github.backstop.fleet.internal.jmx.PortRefusedException;
-import io.github.backstop.fleet.internal.journal.Journal;
-import io.github.backstop.fleet.internal.ports.QueueReadings;
-import io.github.backstop.fleet.internal.queues.FailureQueue;
-import io.github.backstop.fleet.internal.queues.PortDirectory;
-import io.github.backstop.fleet.internal.queues.PortQueues;
-import io.github.backstop.fleet.internal.queues.SessionGroup;
-import io.github.backstop.port.internal.threads.FullHeap;
+import io.github.backstop.fleet.journal.Journal;
+import io.github.backstop.fleet.ports.PortRefusedException;
+import io.github.backstop.fleet.ports.QueueReadings;
+import io.github.backstop.fleet.queues.FailureQueue;
+import io.github.backstop.fleet.queues.PortDirectory;
+import io.github.backstop.fleet.queues.PortQueues;
+import io.github.backstop.fleet.queues.SessionGroup;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;

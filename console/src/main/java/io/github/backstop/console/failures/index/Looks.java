@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.console.failures.index;
 
-import io.github.backstop.fleet.internal.ports.QueueReadings;
-import io.github.backstop.fleet.internal.ports.QueueSignal;
-import io.github.backstop.fleet.internal.queues.FailureQueue;
-import io.github.backstop.fleet.internal.queues.SessionGroup;
+import io.github.backstop.fleet.ports.QueueReadings;
+import io.github.backstop.fleet.ports.QueueSignal;
+import io.github.backstop.fleet.queues.FailureQueue;
+import io.github.backstop.fleet.queues.SessionGroup;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;

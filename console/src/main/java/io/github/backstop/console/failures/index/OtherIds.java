@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.console.failures.index;
 
-import io.github.backstop.fleet.internal.journal.JournalUnavailableException;
-import io.github.backstop.port.internal.origin.IdSearch;
+import io.github.backstop.fleet.journal.JournalUnavailableException;
+import io.github.backstop.port.failure.IdSearch;
 import java.util.BitSet;
 
 /** Finds rows by ids that are not their present, whole one: an earlier id, its end, or an outdated qualifier. */

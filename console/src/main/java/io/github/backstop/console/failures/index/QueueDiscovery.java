@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.console.failures.index;
 
-import io.github.backstop.fleet.internal.jmx.PortRefusedException;
-import io.github.backstop.fleet.internal.ports.MemberView;
-import io.github.backstop.fleet.internal.ports.QueueReadings;
-import io.github.backstop.fleet.internal.queues.PortDirectory;
-import io.github.backstop.fleet.internal.queues.PortQueues;
-import io.github.backstop.fleet.internal.queues.PortRoute;
-import io.github.backstop.fleet.internal.queues.SessionGroup;
+import io.github.backstop.fleet.ports.MemberView;
+import io.github.backstop.fleet.ports.PortRefusedException;
+import io.github.backstop.fleet.ports.QueueReadings;
+import io.github.backstop.fleet.queues.PortDirectory;
+import io.github.backstop.fleet.queues.PortQueues;
+import io.github.backstop.fleet.queues.PortRoute;
+import io.github.backstop.fleet.queues.SessionGroup;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;

@@ -1,17 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.console.failures.index;
 
-import static io.github.backstop.port.internal.cause.Cause.cut;
+import static io.github.backstop.port.failure.Cause.cut;
 
 import io.github.backstop.console.failures.FailedMessage;
-import io.github.backstop.fleet.internal.journal.Failure;
-import io.github.backstop.fleet.internal.journal.FailureSpan;
-import io.github.backstop.fleet.internal.journal.JournalEntry;
-import io.github.backstop.fleet.internal.queues.FailureQueue;
-import io.github.backstop.fleet.internal.queues.ScannedMessage;
-import io.github.backstop.port.internal.cause.Cause;
-import io.github.backstop.port.internal.cause.CauseLine;
-import io.github.backstop.port.internal.cause.Variants;
+import io.github.backstop.fleet.journal.Failure;
+import io.github.backstop.fleet.journal.FailureSpan;
+import io.github.backstop.fleet.journal.JournalEntry;
+import io.github.backstop.fleet.queues.FailureQueue;
+import io.github.backstop.fleet.queues.ScannedMessage;
+import io.github.backstop.port.failure.Cause;
+import io.github.backstop.port.failure.CauseLine;
+import io.github.backstop.port.failure.Variants;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;

@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.console.failures.index;
 
-import io.github.backstop.fleet.internal.jmx.PortRefusedException;
-import io.github.backstop.fleet.internal.ports.QueueSignal;
-import io.github.backstop.fleet.internal.queues.FailureQueue;
-import io.github.backstop.fleet.internal.queues.PortQueues;
-import io.github.backstop.fleet.internal.queues.QueueSession;
-import io.github.backstop.fleet.internal.queues.ScannedMessage;
-import io.github.backstop.fleet.internal.queues.SessionGroup;
-import io.github.backstop.port.internal.privacy.Privacy;
+import io.github.backstop.common.privacy.Privacy;
+import io.github.backstop.fleet.ports.PortRefusedException;
+import io.github.backstop.fleet.ports.QueueSignal;
+import io.github.backstop.fleet.queues.FailureQueue;
+import io.github.backstop.fleet.queues.PortQueues;
+import io.github.backstop.fleet.queues.QueueSession;
+import io.github.backstop.fleet.queues.ScannedMessage;
+import io.github.backstop.fleet.queues.SessionGroup;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.BitSet;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.console.failures.index;
 
-import io.github.backstop.fleet.internal.queues.PortRoute;
+import io.github.backstop.fleet.queues.PortRoute;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

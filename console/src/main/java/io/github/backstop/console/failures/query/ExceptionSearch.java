@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.console.failures.query;
 
+import io.github.backstop.common.privacy.ViewerLimit;
 import io.github.backstop.console.failures.FailedMessage;
-import io.github.backstop.fleet.internal.journal.Journal;
-import io.github.backstop.fleet.internal.journal.JournalEntry;
-import io.github.backstop.fleet.internal.journal.JournalUnavailableException;
-import io.github.backstop.fleet.internal.journal.MessageKey;
-import io.github.backstop.fleet.internal.queues.ScannedMessage;
-import io.github.backstop.port.internal.origin.IdSearch;
-import io.github.backstop.port.internal.privacy.ViewerLimit;
+import io.github.backstop.fleet.journal.Journal;
+import io.github.backstop.fleet.journal.JournalEntry;
+import io.github.backstop.fleet.journal.JournalUnavailableException;
+import io.github.backstop.fleet.journal.MessageKey;
+import io.github.backstop.fleet.queues.ScannedMessage;
+import io.github.backstop.port.failure.IdSearch;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.console.failures.query;
 
-import io.github.backstop.fleet.internal.queues.PortQueues;
-import io.github.backstop.fleet.internal.queues.QueueSession;
-import io.github.backstop.fleet.internal.queues.ScannedMessage;
-import io.github.backstop.port.internal.origin.IdSearch;
-import io.github.backstop.port.internal.privacy.Privacy;
+import io.github.backstop.common.privacy.Privacy;
+import io.github.backstop.fleet.queues.PortQueues;
+import io.github.backstop.fleet.queues.QueueSession;
+import io.github.backstop.fleet.queues.ScannedMessage;
+import io.github.backstop.port.failure.IdSearch;
 import java.util.List;
 import java.util.Set;
 

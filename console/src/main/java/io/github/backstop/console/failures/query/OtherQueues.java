@@ -1,21 +1,21 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.console.failures.query;
 
+import io.github.backstop.common.log.Counted;
+import io.github.backstop.common.privacy.Privacy;
 import io.github.backstop.console.failures.index.Indexer;
 import io.github.backstop.console.retrying.RetryingMessages;
-import io.github.backstop.fleet.internal.jmx.PortRefusedException;
-import io.github.backstop.fleet.internal.journal.Journal;
-import io.github.backstop.fleet.internal.journal.JournalUnavailableException;
-import io.github.backstop.fleet.internal.member.Fleet;
-import io.github.backstop.fleet.internal.member.FleetPort;
-import io.github.backstop.fleet.internal.queues.PortDirectory;
-import io.github.backstop.fleet.internal.queues.PortQueues;
-import io.github.backstop.fleet.internal.queues.PortRoute;
-import io.github.backstop.fleet.internal.queues.QueueSession;
-import io.github.backstop.fleet.internal.queues.SessionGroup;
-import io.github.backstop.port.internal.log.Counted;
-import io.github.backstop.port.internal.origin.IdSearch;
-import io.github.backstop.port.internal.privacy.Privacy;
+import io.github.backstop.fleet.journal.Journal;
+import io.github.backstop.fleet.journal.JournalUnavailableException;
+import io.github.backstop.fleet.member.Fleet;
+import io.github.backstop.fleet.member.FleetPort;
+import io.github.backstop.fleet.ports.PortRefusedException;
+import io.github.backstop.fleet.queues.PortDirectory;
+import io.github.backstop.fleet.queues.PortQueues;
+import io.github.backstop.fleet.queues.PortRoute;
+import io.github.backstop.fleet.queues.QueueSession;
+import io.github.backstop.fleet.queues.SessionGroup;
+import io.github.backstop.port.failure.IdSearch;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.console.failures.query;
 
+import io.github.backstop.common.log.Counted;
 import io.github.backstop.console.failures.SearchHit;
-import io.github.backstop.fleet.internal.queues.PortQueues;
-import io.github.backstop.fleet.internal.queues.QueueSession;
-import io.github.backstop.fleet.internal.queues.ScannedMessage;
-import io.github.backstop.port.internal.log.Counted;
-import io.github.backstop.port.internal.origin.IdSearch;
+import io.github.backstop.fleet.queues.PortQueues;
+import io.github.backstop.fleet.queues.QueueSession;
+import io.github.backstop.fleet.queues.ScannedMessage;
+import io.github.backstop.port.failure.IdSearch;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,20 +1,20 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.console.failures.query;
 
+import io.github.backstop.common.privacy.ViewerLimit;
 import io.github.backstop.console.failures.JobState;
 import io.github.backstop.console.failures.MessageQuery;
 import io.github.backstop.console.failures.Requester;
 import io.github.backstop.console.failures.index.IndexFilter;
 import io.github.backstop.console.failures.index.Indexer;
-import io.github.backstop.fleet.internal.jmx.PortRefusedException;
-import io.github.backstop.fleet.internal.journal.Journal;
-import io.github.backstop.fleet.internal.journal.JournalUnavailableException;
-import io.github.backstop.fleet.internal.journal.OperatorAction;
-import io.github.backstop.fleet.internal.journal.SharedDatabase;
-import io.github.backstop.fleet.internal.member.Fleet;
-import io.github.backstop.fleet.internal.queues.ContentFilter;
-import io.github.backstop.fleet.internal.queues.PortDirectory;
-import io.github.backstop.port.internal.privacy.ViewerLimit;
+import io.github.backstop.fleet.journal.Journal;
+import io.github.backstop.fleet.journal.JournalUnavailableException;
+import io.github.backstop.fleet.journal.OperatorAction;
+import io.github.backstop.fleet.journal.SharedDatabase;
+import io.github.backstop.fleet.member.Fleet;
+import io.github.backstop.fleet.ports.PortRefusedException;
+import io.github.backstop.fleet.queues.ContentFilter;
+import io.github.backstop.fleet.queues.PortDirectory;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.List;

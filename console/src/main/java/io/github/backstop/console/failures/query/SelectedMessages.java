@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.console.failures.query;
 
+import io.github.backstop.common.log.Counted;
 import io.github.backstop.console.failures.FailedMessage;
 import io.github.backstop.console.failures.Preview;
 import io.github.backstop.console.failures.Selection;
 import io.github.backstop.console.failures.index.IndexedMessage;
 import io.github.backstop.console.failures.index.MessageIndex;
-import io.github.backstop.fleet.internal.jmx.PortRefusedException;
-import io.github.backstop.port.internal.log.Counted;
+import io.github.backstop.fleet.ports.PortRefusedException;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.BitSet;

@@ -4,7 +4,7 @@ package io.github.backstop.console.failures.query;
 import io.github.backstop.console.failures.JobState;
 import io.github.backstop.console.failures.Requester;
 import io.github.backstop.console.failures.SearchProgress;
-import io.github.backstop.fleet.internal.journal.JournalUnavailableException;
+import io.github.backstop.fleet.journal.JournalUnavailableException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.console.failures.query;
 
-import io.github.backstop.fleet.internal.queues.PortQueues;
-import io.github.backstop.fleet.internal.queues.QueueSession;
+import io.github.backstop.fleet.queues.PortQueues;
+import io.github.backstop.fleet.queues.QueueSession;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;

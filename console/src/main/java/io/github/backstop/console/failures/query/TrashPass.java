@@ -1,15 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.console.failures.query;
 
+import io.github.backstop.common.privacy.Privacy;
 import io.github.backstop.console.failures.SearchHit;
 import io.github.backstop.console.failures.SearchHit.Whereabouts;
 import io.github.backstop.console.failures.query.TrashContents.Keeper;
-import io.github.backstop.fleet.internal.journal.JournalUnavailableException;
-import io.github.backstop.fleet.internal.queues.PortQueues;
-import io.github.backstop.fleet.internal.queues.QueueSession;
-import io.github.backstop.fleet.internal.queues.ScannedMessage;
-import io.github.backstop.fleet.internal.queues.SessionGroup;
-import io.github.backstop.port.internal.privacy.Privacy;
+import io.github.backstop.fleet.journal.JournalUnavailableException;
+import io.github.backstop.fleet.queues.PortQueues;
+import io.github.backstop.fleet.queues.QueueSession;
+import io.github.backstop.fleet.queues.ScannedMessage;
+import io.github.backstop.fleet.queues.SessionGroup;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.console.failures.service;
 
+import io.github.backstop.common.DaemonThreads;
 import io.github.backstop.console.failures.BulkJobs;
 import io.github.backstop.console.failures.FailedMessages;
 import io.github.backstop.console.failures.MessageContents;
@@ -12,9 +13,8 @@ import io.github.backstop.console.failures.query.IndexedFailedMessages;
 import io.github.backstop.console.failures.query.Searches;
 import io.github.backstop.console.failures.query.Selector;
 import io.github.backstop.console.failures.query.SharedPlans;
-import io.github.backstop.fleet.internal.journal.Journal;
-import io.github.backstop.fleet.internal.queues.PortDirectory;
-import io.github.backstop.port.internal.threads.DaemonThreads;
+import io.github.backstop.fleet.journal.Journal;
+import io.github.backstop.fleet.queues.PortDirectory;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;

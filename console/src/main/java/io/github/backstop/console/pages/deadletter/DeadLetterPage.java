@@ -2,7 +2,7 @@
 package io.github.backstop.console.pages.deadletter;
 
 import io.github.backstop.console.pages.html.Visit;
-import io.github.backstop.fleet.internal.queues.MessageContent;
+import io.github.backstop.fleet.queues.MessageContent;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.console.pages.failure;
 
-import io.github.backstop.fleet.internal.member.Fleet;
-import io.github.backstop.fleet.internal.member.KnownPort;
-import io.github.backstop.fleet.internal.ports.Ports;
-import io.github.backstop.port.internal.status.SubscriptionQueues;
+import io.github.backstop.fleet.member.Fleet;
+import io.github.backstop.fleet.member.KnownPort;
+import io.github.backstop.fleet.ports.Ports;
+import io.github.backstop.port.status.SubscriptionQueues;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.console.pages.html;
 
-import io.github.backstop.port.internal.cause.CauseLine;
-import io.github.backstop.port.internal.cause.Variants;
-import io.github.backstop.port.internal.origin.IdSearch;
+import io.github.backstop.port.failure.CauseLine;
+import io.github.backstop.port.failure.IdSearch;
+import io.github.backstop.port.failure.Variants;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Locale;

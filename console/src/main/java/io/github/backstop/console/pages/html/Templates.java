@@ -6,7 +6,7 @@ import gg.jte.TemplateEngine;
 import gg.jte.TemplateOutput;
 import gg.jte.html.OwaspHtmlTemplateOutput;
 import gg.jte.output.StringOutput;
-import io.github.backstop.port.text.SafeText;
+import io.github.backstop.common.log.SafeText;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.console.pages.html;
 
-import io.github.backstop.port.internal.environment.ServerProperties;
+import io.github.backstop.common.ServerProperties;
 
 /** Links a trace id to the administrator's tracing system. */
 public final class TraceLinks {

@@ -2,7 +2,7 @@
 package io.github.backstop.console.pages.port;
 
 import io.github.backstop.console.pages.html.Format;
-import io.github.backstop.fleet.internal.ports.PortActivity;
+import io.github.backstop.fleet.ports.PortActivity;
 import java.util.List;
 
 /**

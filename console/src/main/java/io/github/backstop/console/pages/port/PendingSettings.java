@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.console.pages.port;
 
-import io.github.backstop.fleet.internal.jmx.NoSuchPortException;
-import io.github.backstop.fleet.internal.jmx.PortRefusedException;
-import io.github.backstop.fleet.internal.journal.JournalUnavailableException;
-import io.github.backstop.fleet.internal.member.Fleet;
-import io.github.backstop.fleet.internal.member.FleetPort;
-import io.github.backstop.fleet.internal.member.FleetServer;
-import io.github.backstop.fleet.internal.ports.Ports;
-import io.github.backstop.port.settings.SavedSettings;
+import io.github.backstop.fleet.journal.JournalUnavailableException;
+import io.github.backstop.fleet.member.Fleet;
+import io.github.backstop.fleet.member.FleetPort;
+import io.github.backstop.fleet.member.FleetServer;
+import io.github.backstop.fleet.ports.NoSuchPortException;
+import io.github.backstop.fleet.ports.PortRefusedException;
+import io.github.backstop.fleet.ports.Ports;
+import io.github.backstop.port.management.SavedSettings;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;

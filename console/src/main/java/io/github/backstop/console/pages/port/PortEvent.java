@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.console.pages.port;
 
-import io.github.backstop.fleet.internal.text.ShortText;
+import io.github.backstop.fleet.text.ShortText;
 import java.time.Instant;
 import javax.management.openmbean.CompositeData;
 

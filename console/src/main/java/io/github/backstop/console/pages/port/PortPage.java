@@ -3,10 +3,10 @@ package io.github.backstop.console.pages.port;
 
 import io.github.backstop.console.pages.html.Link;
 import io.github.backstop.console.pages.html.Visit;
-import io.github.backstop.fleet.internal.member.ServerPort;
-import io.github.backstop.fleet.internal.ports.Ports;
-import io.github.backstop.fleet.internal.ports.WaitingGroup;
-import io.github.backstop.port.internal.cause.CauseLine;
+import io.github.backstop.fleet.member.ServerPort;
+import io.github.backstop.fleet.ports.Ports;
+import io.github.backstop.fleet.ports.WaitingGroup;
+import io.github.backstop.port.failure.CauseLine;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;

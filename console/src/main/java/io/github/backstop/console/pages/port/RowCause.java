@@ -3,9 +3,9 @@ package io.github.backstop.console.pages.port;
 
 import io.github.backstop.console.pages.html.Format;
 import io.github.backstop.console.pages.html.Link;
-import io.github.backstop.fleet.internal.member.Diagnosis;
-import io.github.backstop.port.internal.status.Condition;
-import io.github.backstop.port.internal.status.Reason;
+import io.github.backstop.fleet.member.Diagnosis;
+import io.github.backstop.port.status.Condition;
+import io.github.backstop.port.status.Reason;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.console.pages.port;
 
-import io.github.backstop.fleet.internal.member.FleetServer;
-import io.github.backstop.fleet.internal.member.FleetView;
-import io.github.backstop.port.internal.recovery.Orphans;
+import io.github.backstop.fleet.member.FleetServer;
+import io.github.backstop.fleet.member.FleetView;
+import io.github.backstop.platform.recovery.Orphans;
 import java.util.List;
 
 /**

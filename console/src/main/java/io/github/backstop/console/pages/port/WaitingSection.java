@@ -2,14 +2,14 @@
 package io.github.backstop.console.pages.port;
 
 import io.github.backstop.console.pages.html.Visit;
-import io.github.backstop.fleet.internal.jmx.PortRefusedException;
-import io.github.backstop.fleet.internal.member.Fleet;
-import io.github.backstop.fleet.internal.member.FleetServer;
-import io.github.backstop.fleet.internal.member.ServerPort;
-import io.github.backstop.fleet.internal.ports.WaitingGroup;
-import io.github.backstop.fleet.internal.ports.WaitingList;
-import io.github.backstop.port.internal.cause.Cause;
-import io.github.backstop.port.internal.cause.CauseLine;
+import io.github.backstop.fleet.member.Fleet;
+import io.github.backstop.fleet.member.FleetServer;
+import io.github.backstop.fleet.member.ServerPort;
+import io.github.backstop.fleet.ports.PortRefusedException;
+import io.github.backstop.fleet.ports.WaitingGroup;
+import io.github.backstop.fleet.ports.WaitingList;
+import io.github.backstop.port.failure.Cause;
+import io.github.backstop.port.failure.CauseLine;
 import java.util.Comparator;
 import java.util.List;
 import java.util.NoSuchElementException;

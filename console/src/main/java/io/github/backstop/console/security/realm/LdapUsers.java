@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.console.security.realm;
 
-import io.github.backstop.port.internal.platform.PrivateName;
+import io.github.backstop.platform.PrivateName;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

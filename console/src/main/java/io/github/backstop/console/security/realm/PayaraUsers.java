@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.console.security.realm;
 
-import io.github.backstop.port.internal.platform.PayaraRealm;
+import io.github.backstop.platform.PayaraRealm;
 import java.lang.reflect.InvocationTargetException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.console.security.realm;
 
-import io.github.backstop.port.internal.threads.DaemonThreads;
+import io.github.backstop.common.DaemonThreads;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -3,7 +3,7 @@ package io.github.backstop.console.api.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.backstop.fleet.internal.jmx.PortRefusedException;
+import io.github.backstop.fleet.ports.PortRefusedException;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.console.failures.actions;
 
-import io.github.backstop.fleet.internal.journal.Journal;
+import io.github.backstop.fleet.journal.Journal;
 import java.util.List;
 
 /** Reads a stored job's items as a resume would. */

@@ -4,8 +4,8 @@ package io.github.backstop.console.failures.index;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.backstop.console.failures.FailedMessage;
-import io.github.backstop.fleet.internal.queues.ScannedMessage;
-import io.github.backstop.port.internal.cause.Cause;
+import io.github.backstop.fleet.queues.ScannedMessage;
+import io.github.backstop.port.failure.Cause;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Comparator;

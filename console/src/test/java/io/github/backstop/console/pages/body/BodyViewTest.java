@@ -4,7 +4,7 @@ package io.github.backstop.console.pages.body;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.github.backstop.fleet.internal.queues.MessageContent;
+import io.github.backstop.fleet.queues.MessageContent;
 import java.nio.ByteBuffer;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;

@@ -6,8 +6,8 @@ import io.github.backstop.console.failures.FailedMessages;
 import io.github.backstop.console.failures.MessageContents;
 import io.github.backstop.console.security.Caller;
 import io.github.backstop.console.testing.Http;
-import io.github.backstop.fleet.internal.journal.Journal;
-import io.github.backstop.fleet.internal.member.TestServer;
+import io.github.backstop.fleet.journal.Journal;
+import io.github.backstop.fleet.member.TestServer;
 import java.io.IOException;
 
 /** Does the container's injection. */

@@ -2,7 +2,7 @@
 package io.github.backstop.console.pages.port;
 
 import io.github.backstop.console.testing.Http;
-import io.github.backstop.fleet.internal.ports.Ports;
+import io.github.backstop.fleet.ports.Ports;
 import java.io.IOException;
 import javax.management.MBeanServer;
 

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.dlq.file;
 
+import io.github.backstop.common.log.SafeText;
 import io.github.backstop.formats.internal.TextCut;
 import io.github.backstop.formats.text.TextFormat;
 import io.github.backstop.formats.text.TextReader;
-import io.github.backstop.port.text.SafeText;
 import java.io.IOException;
 
 /** The lines of a message file, without blank lines and comments, with one line of lookahead. */

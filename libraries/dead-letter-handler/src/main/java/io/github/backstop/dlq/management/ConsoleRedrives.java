@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.dlq.management;
 
-import io.github.backstop.port.internal.redrive.RedriveJobsMXBean;
+import io.github.backstop.port.management.RedriveJobsMXBean;
 import java.lang.management.ManagementFactory;
 import java.lang.reflect.UndeclaredThrowableException;
 import java.util.Comparator;

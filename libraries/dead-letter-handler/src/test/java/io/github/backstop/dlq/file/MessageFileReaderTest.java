@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.ibm.mq.MQMessage;
-import io.github.backstop.dlq.move.MessageCopies;
+import io.github.backstop.connector.move.MessageCopies;
 import io.github.backstop.formats.text.TextFormat;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;

@@ -7,7 +7,7 @@ import static javax.transaction.xa.XAException.XAER_INVAL;
 import static javax.transaction.xa.XAException.XAER_NOTA;
 import static javax.transaction.xa.XAException.XAER_PROTO;
 
-import io.github.backstop.port.internal.database.PartialCommits;
+import io.github.backstop.platform.recovery.PartialCommits;
 import java.sql.SQLException;
 import java.util.Optional;
 import java.util.Set;

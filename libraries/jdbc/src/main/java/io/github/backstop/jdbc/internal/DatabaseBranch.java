@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.jdbc.internal;
 
-import io.github.backstop.port.text.SafeText;
+import io.github.backstop.common.log.SafeText;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;

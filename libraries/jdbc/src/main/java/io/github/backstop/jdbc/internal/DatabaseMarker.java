@@ -3,8 +3,8 @@ package io.github.backstop.jdbc.internal;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.github.backstop.port.internal.recovery.CrashMarker;
-import io.github.backstop.port.internal.recovery.NodeIdGuard;
+import io.github.backstop.platform.recovery.CrashMarker;
+import io.github.backstop.platform.recovery.NodeIdGuard;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.file.Files;

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.jdbc.internal;
 
-import io.github.backstop.port.internal.environment.ServerProperties;
-import io.github.backstop.port.internal.platform.JdbcPool;
-import io.github.backstop.port.internal.platform.PayaraDefinitions;
-import io.github.backstop.port.internal.platform.PoolDatabase;
-import io.github.backstop.port.internal.recovery.NeverRecovered;
-import io.github.backstop.port.internal.recovery.RefusedPrepares;
+import io.github.backstop.common.ServerProperties;
+import io.github.backstop.platform.JdbcPool;
+import io.github.backstop.platform.PayaraDefinitions;
+import io.github.backstop.platform.PoolDatabase;
+import io.github.backstop.platform.recovery.NeverRecovered;
+import io.github.backstop.platform.recovery.RefusedPrepares;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.jdbc.internal;
 
-import io.github.backstop.port.internal.platform.PoolDatabase;
-import io.github.backstop.port.text.SafeText;
+import io.github.backstop.common.log.SafeText;
+import io.github.backstop.platform.PoolDatabase;
 import java.io.PrintWriter;
 import java.sql.SQLException;
 import java.sql.SQLNonTransientConnectionException;

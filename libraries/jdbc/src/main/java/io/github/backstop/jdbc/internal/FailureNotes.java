@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.jdbc.internal;
 
-import io.github.backstop.port.internal.database.DatabaseFault;
+import io.github.backstop.platform.recovery.DatabaseFault;
 import java.lang.ref.SoftReference;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.jdbc.internal;
 
-import io.github.backstop.port.internal.database.DataSourceChannel;
+import io.github.backstop.platform.recovery.DataSourceChannel;
 import java.lang.management.ManagementFactory;
 import java.util.Base64;
 import java.util.Map;

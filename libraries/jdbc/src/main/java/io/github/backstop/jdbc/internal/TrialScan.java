@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.jdbc.internal;
 
+import io.github.backstop.common.log.SafeText;
 import io.github.backstop.jdbc.internal.ScanResult.Status;
-import io.github.backstop.port.text.SafeText;
 import java.io.IOException;
 import java.sql.Connection;
 import java.sql.SQLException;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.jdbc.internal;
 
-import io.github.backstop.port.internal.platform.PoolDatabase;
+import io.github.backstop.platform.PoolDatabase;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Map;

@@ -9,7 +9,7 @@ import com.sun.enterprise.transaction.spi.RecoveryResourceHandler;
 import io.github.backstop.jdbc.CompletingXADataSource;
 import io.github.backstop.jdbc.ScriptedDriver;
 import io.github.backstop.jdbc.ScriptedDriver.Script;
-import io.github.backstop.port.internal.recovery.RecoveryWait;
+import io.github.backstop.platform.recovery.RecoveryWait;
 import io.github.backstop.testing.database.LoggedLines;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.port.event;
 
-import io.github.backstop.port.internal.privacy.Sentence;
+import io.github.backstop.common.privacy.Sentence;
 import java.time.Instant;
 
 /**

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.port.event;
 
-import io.github.backstop.port.policy.FailedDelivery;
+import io.github.backstop.port.failure.FailedDelivery;
 import io.github.backstop.port.state.PortIdentity;
 import io.github.backstop.port.state.PortState;
 import io.github.backstop.port.state.StoppedBy;

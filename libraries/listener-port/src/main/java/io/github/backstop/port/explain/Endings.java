@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.port.explain;
 
+import io.github.backstop.port.config.StopScope;
 import io.github.backstop.port.explain.Ending.Kind;
-import io.github.backstop.port.internal.rules.RestartRule;
-import io.github.backstop.port.requeue.DispositionLadder;
-import io.github.backstop.port.requeue.Places;
-import io.github.backstop.port.requeue.RequeueRule;
-import io.github.backstop.port.requeue.Step;
-import io.github.backstop.port.settings.StopScope;
+import io.github.backstop.port.rules.RestartRule;
 import io.github.backstop.port.state.StoppedBy;
+import io.github.backstop.port.verdict.DispositionLadder;
+import io.github.backstop.port.verdict.Places;
+import io.github.backstop.port.verdict.RequeueRule;
+import io.github.backstop.port.verdict.Step;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.port.explain;
 
-import io.github.backstop.port.settings.PortSettings;
+import io.github.backstop.port.config.PortSettings;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.port.explain;
 
-import io.github.backstop.port.internal.poison.PoisonPolicy;
-import io.github.backstop.port.internal.poison.Verdict;
-import io.github.backstop.port.policy.DeliveryDecision;
-import io.github.backstop.port.policy.DeliveryOutcome;
-import io.github.backstop.port.policy.RetryPolicy;
-import io.github.backstop.port.requeue.RequeueDecision;
-import io.github.backstop.port.requeue.RequeueRule;
 import io.github.backstop.port.state.StoppedBy;
+import io.github.backstop.port.verdict.DeliveryDecision;
+import io.github.backstop.port.verdict.DeliveryOutcome;
+import io.github.backstop.port.verdict.PoisonPolicy;
+import io.github.backstop.port.verdict.RequeueDecision;
+import io.github.backstop.port.verdict.RequeueRule;
+import io.github.backstop.port.verdict.RetryPolicy;
+import io.github.backstop.port.verdict.Verdict;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.port.explain;
 
-import io.github.backstop.port.internal.mode.PortMode;
-import io.github.backstop.port.settings.PortSettings;
+import io.github.backstop.port.config.PortSettings;
+import io.github.backstop.port.verdict.PortMode;
 import java.util.List;
 import java.util.Optional;
 

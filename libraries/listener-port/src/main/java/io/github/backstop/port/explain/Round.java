@@ -9,5 +9,5 @@ package io.github.backstop.port.explain;
  * @param times      how often the round happens, each after another start of the port; 0 = without end
  */
 public record Round(int first, int deliveries, int times, Ending ending) {
-    static final int WITHOUT_END = 0;
+    public static final int WITHOUT_END = 0;
 }

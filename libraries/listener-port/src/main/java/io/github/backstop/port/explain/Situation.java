@@ -1,24 +1,24 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.port.explain;
 
-import io.github.backstop.port.internal.mode.PortMode;
-import io.github.backstop.port.internal.rules.DestinationFacts;
-import io.github.backstop.port.internal.rules.ImpliedOrder;
-import io.github.backstop.port.internal.rules.PortKind;
-import io.github.backstop.port.internal.rules.PutBacksDenied;
-import io.github.backstop.port.internal.rules.QueueThreshold;
-import io.github.backstop.port.internal.rules.SettingsDecision;
-import io.github.backstop.port.requeue.EngineChoice;
-import io.github.backstop.port.requeue.ExceptionReport;
-import io.github.backstop.port.requeue.Places;
-import io.github.backstop.port.requeue.PoisonMessage;
-import io.github.backstop.port.requeue.RequeueRule;
-import io.github.backstop.port.settings.InvalidPropertyException;
-import io.github.backstop.port.settings.PortSettings;
-import io.github.backstop.port.settings.PropertyDefinition;
-import io.github.backstop.port.settings.PropertyValues;
-import io.github.backstop.port.settings.RequeueAt;
-import io.github.backstop.port.settings.SettingSource;
+import io.github.backstop.common.property.InvalidPropertyException;
+import io.github.backstop.common.property.PropertyDefinition;
+import io.github.backstop.common.property.PropertyValues;
+import io.github.backstop.common.property.SettingSource;
+import io.github.backstop.port.config.PortSettings;
+import io.github.backstop.port.config.RequeueAt;
+import io.github.backstop.port.rules.DestinationFacts;
+import io.github.backstop.port.rules.ImpliedOrder;
+import io.github.backstop.port.rules.PortKind;
+import io.github.backstop.port.rules.PutBacksDenied;
+import io.github.backstop.port.rules.QueueThreshold;
+import io.github.backstop.port.rules.SettingsDecision;
+import io.github.backstop.port.verdict.EngineChoice;
+import io.github.backstop.port.verdict.ExceptionReport;
+import io.github.backstop.port.verdict.Places;
+import io.github.backstop.port.verdict.PoisonMessage;
+import io.github.backstop.port.verdict.PortMode;
+import io.github.backstop.port.verdict.RequeueRule;
 import java.util.Map;
 import java.util.Optional;
 

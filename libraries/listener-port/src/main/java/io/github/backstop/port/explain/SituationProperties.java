@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.port.explain;
 
-import io.github.backstop.port.requeue.ExceptionReport;
-import io.github.backstop.port.settings.AllowedValues;
-import io.github.backstop.port.settings.PortProperties;
-import io.github.backstop.port.settings.PropertyDefinition;
-import io.github.backstop.port.settings.PropertyTable;
+import io.github.backstop.common.property.AllowedValues;
+import io.github.backstop.common.property.PropertyDefinition;
+import io.github.backstop.common.property.PropertyTable;
+import io.github.backstop.port.config.PortProperties;
+import io.github.backstop.port.verdict.ExceptionReport;
 
 /** What an explanation has to know beside the port's settings: the queues, the message, and how the bean gets it. */
 public final class SituationProperties {

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.port.explain;
 
-import io.github.backstop.port.internal.mode.PortMode;
-import io.github.backstop.port.internal.status.Quantities;
 import io.github.backstop.port.state.StoppedBy;
+import io.github.backstop.port.status.Quantities;
+import io.github.backstop.port.verdict.PortMode;
 import java.util.List;
 
 /** The rounds of an explanation in one sentence, and a second for a port that detects outages. */

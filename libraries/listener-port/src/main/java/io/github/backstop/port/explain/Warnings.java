@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.port.explain;
 
+import io.github.backstop.common.property.PropertyDefinition;
+import io.github.backstop.common.property.SettingSource;
+import io.github.backstop.port.config.PortProperties;
+import io.github.backstop.port.config.PortSettings;
 import io.github.backstop.port.explain.Warning.Kind;
-import io.github.backstop.port.internal.rules.Risk;
-import io.github.backstop.port.requeue.Places;
-import io.github.backstop.port.requeue.RequeueRule;
-import io.github.backstop.port.settings.PortProperties;
-import io.github.backstop.port.settings.PortSettings;
-import io.github.backstop.port.settings.PropertyDefinition;
-import io.github.backstop.port.settings.SettingSource;
+import io.github.backstop.port.rules.Risk;
+import io.github.backstop.port.verdict.Places;
+import io.github.backstop.port.verdict.RequeueRule;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.port.message;
 
-import io.github.backstop.port.policy.Fingerprint;
+import io.github.backstop.port.failure.Fingerprint;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;

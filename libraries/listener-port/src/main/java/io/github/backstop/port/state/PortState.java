@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.port.state;
 
-import io.github.backstop.port.internal.privacy.Sentence;
+import io.github.backstop.common.privacy.Sentence;
 import java.time.Instant;
 
 /** What a listener port is doing. {@link PortTransitions} says which state may follow which. */

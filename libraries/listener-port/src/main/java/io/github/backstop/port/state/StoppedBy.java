@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.port.state;
 
-import io.github.backstop.port.internal.privacy.Sentence;
+import io.github.backstop.common.privacy.Sentence;
 
 /**
  * Who stopped a port. It is part of the state, because only that owner, or an operator, may start the port again;

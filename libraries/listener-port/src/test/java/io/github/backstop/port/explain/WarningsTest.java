@@ -4,7 +4,7 @@ package io.github.backstop.port.explain;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.github.backstop.port.settings.InvalidPropertyException;
+import io.github.backstop.common.property.InvalidPropertyException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.internal.destination;
 
+import io.github.backstop.common.property.PropertyDefinition;
 import io.github.backstop.connector.MqDestinations;
-import io.github.backstop.port.settings.PropertyDefinition;
-import io.github.backstop.ra.loader.ContextLoader;
+import io.github.backstop.ra.support.ContextLoader;
 import jakarta.jms.Destination;
 import jakarta.jms.InvalidDestinationException;
 import jakarta.jms.JMSException;

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.internal.destination;
 
+import io.github.backstop.common.property.PropertyDefinition;
+import io.github.backstop.common.property.PropertyTable;
 import io.github.backstop.connector.DestinationProperties;
-import io.github.backstop.port.settings.PropertyDefinition;
-import io.github.backstop.port.settings.PropertyTable;
 
 /** The properties of the administered objects that extend IBM's classes. Loading this class loads none of IBM's. */
 public final class OptionsProperty {

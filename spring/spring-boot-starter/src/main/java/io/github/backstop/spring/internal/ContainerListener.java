@@ -3,8 +3,8 @@ package io.github.backstop.spring.internal;
 
 import io.github.backstop.port.management.ListenerPortMXBean;
 import io.github.backstop.ra.PortListener;
-import io.github.backstop.ra.internal.host.DeliverySession;
-import io.github.backstop.ra.internal.host.DeliverySession.Fate;
+import io.github.backstop.ra.host.DeliverySession;
+import io.github.backstop.ra.host.DeliverySession.Fate;
 import io.micrometer.observation.Observation;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;

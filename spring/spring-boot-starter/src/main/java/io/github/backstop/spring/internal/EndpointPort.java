@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.spring.internal;
 
-import io.github.backstop.port.internal.privacy.ViewerLimit;
-import io.github.backstop.port.internal.status.PortStatus;
+import io.github.backstop.common.privacy.ViewerLimit;
 import io.github.backstop.port.management.ListenerPortMXBean;
+import io.github.backstop.port.status.PortStatus;
 
 /** One port, as Actuator's endpoint shows it. */
 public record EndpointPort(String name, String destination, String state, String stoppedBy, boolean paused,

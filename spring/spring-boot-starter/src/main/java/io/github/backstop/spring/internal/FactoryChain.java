@@ -3,7 +3,7 @@ package io.github.backstop.spring.internal;
 
 import com.ibm.mq.jakarta.jms.MQConnectionFactory;
 import com.ibm.msg.client.jakarta.wmq.WMQConstants;
-import io.github.backstop.connector.internal.GivenLogins;
+import io.github.backstop.connector.GivenLogins;
 import org.springframework.beans.BeanWrapperImpl;
 import org.springframework.jms.connection.CachingConnectionFactory;
 import org.springframework.jms.connection.DelegatingConnectionFactory;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.spring.internal;
 
-import io.github.backstop.port.internal.threads.FullHeap;
+import io.github.backstop.common.FullHeap;
 import io.github.backstop.spring.internal.PortSeries.Series;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.spring.internal;
 
-import io.github.backstop.port.internal.status.FailingMessages;
 import io.github.backstop.port.management.ListenerPortMXBean;
 import io.github.backstop.port.management.OpenQueueSample;
 import io.github.backstop.port.state.PortState;
+import io.github.backstop.port.status.FailingMessages;
 import io.micrometer.core.instrument.Tags;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.spring.internal;
 
-import io.github.backstop.port.internal.status.Condition;
-import io.github.backstop.port.internal.status.FailingMessages;
-import io.github.backstop.port.management.LeftPort;
+import io.github.backstop.common.property.InvalidPropertyException;
 import io.github.backstop.port.management.ListenerPortMXBean;
-import io.github.backstop.port.settings.InvalidPropertyException;
 import io.github.backstop.port.state.StoppedBy;
+import io.github.backstop.port.status.Condition;
+import io.github.backstop.port.status.FailingMessages;
+import io.github.backstop.runtime.jmx.LeftPort;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;

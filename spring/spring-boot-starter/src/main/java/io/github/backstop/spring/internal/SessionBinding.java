@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.spring.internal;
 
-import io.github.backstop.ra.internal.host.DeliverySession;
-import io.github.backstop.ra.internal.host.DeliverySession.Fate;
+import io.github.backstop.ra.host.DeliverySession;
+import io.github.backstop.ra.host.DeliverySession.Fate;
 import jakarta.jms.ConnectionFactory;
 import jakarta.jms.JMSException;
 import jakarta.jms.Session;

@@ -23,7 +23,7 @@ import org.springframework.util.FileSystemUtils;
 
 /** Applications of one user, without a state directory, whose ports have the same name. */
 class SharedHomeTest {
-    private static final Path RELEASED = Path.of("../../libraries/listener-port/src/test/resources/released/0.8.0");
+    private static final Path RELEASED = Path.of("../../libraries/port-runtime/src/test/resources/released/0.8.0");
     private static final String PORT = "LP.SERVER";
 
     private final String realHome = System.getProperty("user.home");

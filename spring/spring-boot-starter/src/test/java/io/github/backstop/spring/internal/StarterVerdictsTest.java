@@ -4,7 +4,7 @@ package io.github.backstop.spring.internal;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.github.backstop.port.settings.InvalidPropertyException;
+import io.github.backstop.common.property.InvalidPropertyException;
 import io.github.backstop.ra.config.GeneratedPort;
 import io.github.backstop.ra.server.Ports;
 import jakarta.jms.ConnectionFactory;

@@ -5,7 +5,7 @@ import com.ibm.mq.MQException;
 import com.ibm.mq.MQQueueManager;
 import com.ibm.mq.constants.CMQC;
 import io.github.backstop.connector.MqConnector;
-import io.github.backstop.connector.internal.authority.Grantee;
+import io.github.backstop.connector.authority.Grantee;
 import io.github.backstop.dlq.ClientLocale;
 import io.github.backstop.ra.mq.MqFailure;
 import io.github.backstop.ra.requeue.QueueInquiry;

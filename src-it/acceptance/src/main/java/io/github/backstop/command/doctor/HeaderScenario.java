@@ -7,7 +7,7 @@ import com.ibm.mq.MQMessage;
 import com.ibm.mq.MQPutMessageOptions;
 import com.ibm.mq.MQQueue;
 import com.ibm.mq.constants.CMQC;
-import io.github.backstop.dlq.move.MessageCopies;
+import io.github.backstop.connector.move.MessageCopies;
 import io.github.backstop.formats.DataRepresentation;
 import io.github.backstop.formats.Format;
 import io.github.backstop.formats.HeaderWalk;

@@ -2,7 +2,7 @@
 package io.github.backstop.command.doctor;
 
 import com.ibm.mq.MQException;
-import io.github.backstop.port.internal.status.SubscriptionQueues;
+import io.github.backstop.port.status.SubscriptionQueues;
 import jakarta.jms.Connection;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;

@@ -3,7 +3,7 @@ package io.github.backstop.command.doctor;
 
 import com.ibm.mq.MQException;
 import com.ibm.mq.MQQueueManager;
-import io.github.backstop.connector.internal.authority.Grantee;
+import io.github.backstop.connector.authority.Grantee;
 import io.github.backstop.ra.requeue.QueueInquiry;
 import java.io.IOException;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.command.doctor;
 
-import io.github.backstop.ra.internal.ibm.IbmRoute;
+import io.github.backstop.ra.delegate.ibm.IbmRoute;
 import java.io.IOException;
 import java.net.URL;
 import java.net.URLClassLoader;

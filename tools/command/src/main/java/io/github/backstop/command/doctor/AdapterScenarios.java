@@ -8,7 +8,7 @@ import com.ibm.mq.MQException;
 import com.ibm.mq.MQMessage;
 import io.github.backstop.connector.ConnectionName;
 import io.github.backstop.port.management.ListenerPortMXBean;
-import io.github.backstop.ra.internal.ibm.IbmRoute;
+import io.github.backstop.ra.delegate.ibm.IbmRoute;
 import jakarta.resource.ResourceException;
 import java.io.IOException;
 import java.util.ArrayList;

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.command.doctor;
 
-import io.github.backstop.connector.internal.authority.Feature;
-import io.github.backstop.connector.internal.authority.Grantee;
-import io.github.backstop.connector.internal.authority.Resource;
+import io.github.backstop.connector.authority.Feature;
+import io.github.backstop.connector.authority.Grantee;
+import io.github.backstop.connector.authority.Resource;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumMap;

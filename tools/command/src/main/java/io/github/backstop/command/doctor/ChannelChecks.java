@@ -2,14 +2,14 @@
 package io.github.backstop.command.doctor;
 
 import com.ibm.mq.MQQueueManager;
+import io.github.backstop.port.check.ChannelLimits;
+import io.github.backstop.port.check.ChannelNeed;
+import io.github.backstop.port.check.ChannelUse;
+import io.github.backstop.port.check.ChannelUse.Consumer;
+import io.github.backstop.port.config.PortSettings;
 import io.github.backstop.port.explain.Situation;
 import io.github.backstop.port.explain.SituationProperties;
-import io.github.backstop.port.internal.check.ChannelLimits;
-import io.github.backstop.port.internal.check.ChannelNeed;
-import io.github.backstop.port.internal.check.ChannelUse;
-import io.github.backstop.port.internal.check.ChannelUse.Consumer;
-import io.github.backstop.port.settings.PortSettings;
-import io.github.backstop.ra.internal.check.ChannelInquiry;
+import io.github.backstop.ra.check.ChannelInquiry;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.command.doctor;
 
+import io.github.backstop.common.DaemonThreads;
 import io.github.backstop.connector.ConnectionName;
-import io.github.backstop.port.internal.threads.DaemonThreads;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.InetAddress;

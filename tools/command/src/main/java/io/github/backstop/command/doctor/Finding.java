@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.command.doctor;
 
-import io.github.backstop.port.text.SafeText;
+import io.github.backstop.common.log.SafeText;
 import java.io.PrintWriter;
 import java.util.List;
 import org.json.JSONObject;

@@ -3,7 +3,7 @@ package io.github.backstop.command.doctor;
 
 import com.ibm.mq.MQException;
 import io.github.backstop.connector.MqConnector;
-import io.github.backstop.port.requeue.RequeueRule;
+import io.github.backstop.port.verdict.RequeueRule;
 import io.github.backstop.ra.requeue.QueueInquiry;
 import jakarta.jms.Connection;
 import jakarta.jms.JMSException;

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.command.doctor;
 
+import io.github.backstop.port.config.PortProperties;
 import io.github.backstop.port.explain.Situation;
 import io.github.backstop.port.explain.SituationProperties;
-import io.github.backstop.port.settings.PortProperties;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

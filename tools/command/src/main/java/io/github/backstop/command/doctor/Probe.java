@@ -2,7 +2,7 @@
 package io.github.backstop.command.doctor;
 
 import com.ibm.mq.MQException;
-import io.github.backstop.connector.internal.authority.Grantee;
+import io.github.backstop.connector.authority.Grantee;
 import io.github.backstop.ra.mq.MqFailure;
 import jakarta.jms.JMSException;
 import java.io.IOException;

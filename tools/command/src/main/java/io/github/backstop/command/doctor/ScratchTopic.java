@@ -2,11 +2,11 @@
 package io.github.backstop.command.doctor;
 
 import com.ibm.mq.constants.CMQC;
-import io.github.backstop.connector.internal.authority.Authority;
-import io.github.backstop.connector.internal.authority.AuthorityProbe;
-import io.github.backstop.connector.internal.authority.Feature;
-import io.github.backstop.connector.internal.authority.Grantee;
-import io.github.backstop.connector.internal.authority.Resource;
+import io.github.backstop.connector.authority.Authority;
+import io.github.backstop.connector.authority.AuthorityProbe;
+import io.github.backstop.connector.authority.Feature;
+import io.github.backstop.connector.authority.Grantee;
+import io.github.backstop.connector.authority.Resource;
 import io.github.backstop.dlq.Reasons;
 import java.util.EnumSet;
 import java.util.List;

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.migration.cell;
 
-import io.github.backstop.migration.internal.ArchiveContents;
-import io.github.backstop.migration.internal.ModuleMessaging;
+import io.github.backstop.migration.application.ArchiveContents;
+import io.github.backstop.migration.application.ModuleMessaging;
 import java.util.List;
 import java.util.Optional;
 

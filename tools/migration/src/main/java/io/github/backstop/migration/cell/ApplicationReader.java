@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.migration.cell;
 
-import io.github.backstop.migration.internal.ArchiveContents;
-import io.github.backstop.migration.internal.ClassFile;
-import io.github.backstop.migration.internal.Origin;
+import io.github.backstop.migration.application.ArchiveContents;
+import io.github.backstop.migration.application.ClassFile;
+import io.github.backstop.migration.application.Origin;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

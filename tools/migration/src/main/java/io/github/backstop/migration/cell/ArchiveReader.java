@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.migration.cell;
 
-import io.github.backstop.migration.internal.ApiUsage;
-import io.github.backstop.migration.internal.ArchiveContents;
-import io.github.backstop.migration.internal.ClassFile;
-import io.github.backstop.migration.internal.Origin;
-import io.github.backstop.migration.internal.UnreadFiles;
+import io.github.backstop.migration.application.ApiUsage;
+import io.github.backstop.migration.application.ArchiveContents;
+import io.github.backstop.migration.application.ClassFile;
+import io.github.backstop.migration.application.Origin;
+import io.github.backstop.migration.application.UnreadFiles;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;

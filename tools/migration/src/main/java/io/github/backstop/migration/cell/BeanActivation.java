@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.migration.cell;
 
-import io.github.backstop.migration.internal.IbmAdapter;
-import io.github.backstop.migration.internal.PropertyNames;
+import io.github.backstop.migration.application.IbmAdapter;
+import io.github.backstop.migration.application.PropertyNames;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.LinkedHashMap;

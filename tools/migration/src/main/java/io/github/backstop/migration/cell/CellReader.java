@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.migration.cell;
 
-import io.github.backstop.migration.internal.Origin;
-import io.github.backstop.migration.internal.ServerRuntime;
+import io.github.backstop.migration.application.Origin;
+import io.github.backstop.migration.application.ServerRuntime;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -4,7 +4,7 @@ package io.github.backstop.migration.cell;
 import io.github.backstop.formats.text.TextFileException;
 import io.github.backstop.formats.text.TextFormat;
 import io.github.backstop.formats.text.TextReader;
-import io.github.backstop.migration.internal.PostgresAdvice;
+import io.github.backstop.migration.application.PostgresAdvice;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

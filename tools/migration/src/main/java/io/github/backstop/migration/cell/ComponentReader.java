@@ -1,15 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.migration.cell;
 
-import io.github.backstop.migration.internal.Change;
-import io.github.backstop.migration.internal.ClassFile.Declarations;
-import io.github.backstop.migration.internal.ClassFile.Injection;
-import io.github.backstop.migration.internal.Components;
-import io.github.backstop.migration.internal.JndiNames;
-import io.github.backstop.migration.internal.ModuleMessaging;
-import io.github.backstop.migration.internal.ModuleSettings;
-import io.github.backstop.migration.internal.Origin;
-import io.github.backstop.migration.internal.TargetServer;
+import io.github.backstop.migration.application.Change;
+import io.github.backstop.migration.application.ClassFile.Declarations;
+import io.github.backstop.migration.application.ClassFile.Injection;
+import io.github.backstop.migration.application.Components;
+import io.github.backstop.migration.application.JndiNames;
+import io.github.backstop.migration.application.ModuleMessaging;
+import io.github.backstop.migration.application.ModuleSettings;
+import io.github.backstop.migration.application.Origin;
+import io.github.backstop.migration.application.TargetServer;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

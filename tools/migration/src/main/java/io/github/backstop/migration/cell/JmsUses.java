@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.migration.cell;
 
-import io.github.backstop.migration.internal.JndiNames;
-import io.github.backstop.migration.internal.ModuleMessaging.Use;
+import io.github.backstop.migration.application.JndiNames;
+import io.github.backstop.migration.application.ModuleMessaging.Use;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;

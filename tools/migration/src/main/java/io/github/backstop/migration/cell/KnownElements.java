@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.migration.cell;
 
-import io.github.backstop.migration.internal.Change;
+import io.github.backstop.migration.application.Change;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.migration.cell;
 
-import io.github.backstop.migration.internal.LibertyEditor;
-import io.github.backstop.migration.internal.Origin;
-import io.github.backstop.migration.internal.PropertyNames;
+import io.github.backstop.migration.application.LibertyEditor;
+import io.github.backstop.migration.application.Origin;
+import io.github.backstop.migration.application.PropertyNames;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.migration.cell;
 
-import io.github.backstop.migration.internal.LibertyEditor;
-import io.github.backstop.migration.internal.Origin;
+import io.github.backstop.migration.application.LibertyEditor;
+import io.github.backstop.migration.application.Origin;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;

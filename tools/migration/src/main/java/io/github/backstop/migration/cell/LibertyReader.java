@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.migration.cell;
 
-import io.github.backstop.migration.internal.LibertyDuration;
-import io.github.backstop.migration.internal.LibertyEditor;
-import io.github.backstop.migration.internal.Origin;
-import io.github.backstop.migration.internal.PropertyNames;
-import io.github.backstop.migration.internal.ServerRuntime;
-import io.github.backstop.migration.internal.TargetServer;
+import io.github.backstop.migration.application.LibertyDuration;
+import io.github.backstop.migration.application.LibertyEditor;
+import io.github.backstop.migration.application.Origin;
+import io.github.backstop.migration.application.PropertyNames;
+import io.github.backstop.migration.application.ServerRuntime;
+import io.github.backstop.migration.application.TargetServer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.migration.cell;
 
-import io.github.backstop.migration.internal.EnvironmentVariable;
-import io.github.backstop.migration.internal.LibertyFeatures;
-import io.github.backstop.migration.internal.Namespace;
-import io.github.backstop.migration.internal.Origin;
-import io.github.backstop.migration.internal.Origin.ConfigElement;
-import io.github.backstop.migration.internal.PostgresAdvice;
+import io.github.backstop.migration.application.EnvironmentVariable;
+import io.github.backstop.migration.application.LibertyFeatures;
+import io.github.backstop.migration.application.Namespace;
+import io.github.backstop.migration.application.Origin;
+import io.github.backstop.migration.application.Origin.ConfigElement;
+import io.github.backstop.migration.application.PostgresAdvice;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;

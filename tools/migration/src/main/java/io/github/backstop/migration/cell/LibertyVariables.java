@@ -3,8 +3,8 @@ package io.github.backstop.migration.cell;
 
 import io.github.backstop.formats.text.TextFormat;
 import io.github.backstop.formats.text.TextReader;
-import io.github.backstop.migration.internal.EnvironmentVariable;
-import io.github.backstop.migration.internal.Origin;
+import io.github.backstop.migration.application.EnvironmentVariable;
+import io.github.backstop.migration.application.Origin;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.file.Files;

@@ -1,17 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.migration.cell;
 
-import io.github.backstop.migration.internal.Change;
-import io.github.backstop.migration.internal.ClassFile;
-import io.github.backstop.migration.internal.DestinationDefinition;
-import io.github.backstop.migration.internal.IbmAdapter;
-import io.github.backstop.migration.internal.JBossDeclarations;
-import io.github.backstop.migration.internal.JndiNames;
-import io.github.backstop.migration.internal.ModuleMessaging;
-import io.github.backstop.migration.internal.Origin;
-import io.github.backstop.migration.internal.PropertyNames;
-import io.github.backstop.migration.internal.TargetServer;
-import io.github.backstop.port.internal.rules.EssentialProperties;
+import io.github.backstop.migration.application.Change;
+import io.github.backstop.migration.application.ClassFile;
+import io.github.backstop.migration.application.DestinationDefinition;
+import io.github.backstop.migration.application.IbmAdapter;
+import io.github.backstop.migration.application.JBossDeclarations;
+import io.github.backstop.migration.application.JndiNames;
+import io.github.backstop.migration.application.ModuleMessaging;
+import io.github.backstop.migration.application.Origin;
+import io.github.backstop.migration.application.PropertyNames;
+import io.github.backstop.migration.application.TargetServer;
+import io.github.backstop.port.rules.EssentialProperties;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.migration.cell;
 
-import io.github.backstop.migration.internal.Components;
+import io.github.backstop.migration.application.Components;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;

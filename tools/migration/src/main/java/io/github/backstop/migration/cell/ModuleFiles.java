@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.migration.cell;
 
-import io.github.backstop.migration.internal.ClassFile.Declarations;
+import io.github.backstop.migration.application.ClassFile.Declarations;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.migration.cell;
 
+import io.github.backstop.migration.application.ClassFile;
+import io.github.backstop.migration.application.Components;
+import io.github.backstop.migration.application.Origin;
+import io.github.backstop.migration.application.SkippedBeans;
+import io.github.backstop.migration.application.SkippedBeans.Annotations;
 import io.github.backstop.migration.cell.ModuleConfig.Note;
-import io.github.backstop.migration.internal.ClassFile;
-import io.github.backstop.migration.internal.Components;
-import io.github.backstop.migration.internal.Origin;
-import io.github.backstop.migration.internal.SkippedBeans;
-import io.github.backstop.migration.internal.SkippedBeans.Annotations;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;

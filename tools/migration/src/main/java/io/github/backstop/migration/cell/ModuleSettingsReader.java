@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.migration.cell;
 
-import io.github.backstop.migration.internal.JndiNames;
-import io.github.backstop.migration.internal.ModuleSettings;
+import io.github.backstop.migration.application.JndiNames;
+import io.github.backstop.migration.application.ModuleSettings;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;

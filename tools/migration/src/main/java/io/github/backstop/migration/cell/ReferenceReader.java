@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.migration.cell;
 
+import io.github.backstop.migration.application.Change;
+import io.github.backstop.migration.application.ClassFile;
+import io.github.backstop.migration.application.JndiNames;
+import io.github.backstop.migration.application.TargetServer;
 import io.github.backstop.migration.cell.ModuleConfig.Note;
-import io.github.backstop.migration.internal.Change;
-import io.github.backstop.migration.internal.ClassFile;
-import io.github.backstop.migration.internal.JndiNames;
-import io.github.backstop.migration.internal.TargetServer;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.migration.cell;
 
-import io.github.backstop.migration.internal.Origin;
-import io.github.backstop.migration.internal.ServerRuntime;
-import io.github.backstop.migration.internal.TargetServer;
+import io.github.backstop.migration.application.Origin;
+import io.github.backstop.migration.application.ServerRuntime;
+import io.github.backstop.migration.application.TargetServer;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.migration.cell;
 
-import io.github.backstop.migration.internal.Change;
-import io.github.backstop.migration.internal.TargetServer;
+import io.github.backstop.migration.application.Change;
+import io.github.backstop.migration.application.TargetServer;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

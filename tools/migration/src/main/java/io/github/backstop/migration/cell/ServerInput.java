@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.migration.cell;
 
-import io.github.backstop.migration.internal.ConfigEditor;
-import io.github.backstop.migration.internal.Namespace;
-import io.github.backstop.migration.internal.Origin;
-import io.github.backstop.migration.internal.ServerRuntime;
+import io.github.backstop.migration.application.ConfigEditor;
+import io.github.backstop.migration.application.Namespace;
+import io.github.backstop.migration.application.Origin;
+import io.github.backstop.migration.application.ServerRuntime;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.migration.cell;
 
-import io.github.backstop.migration.internal.EnvironmentVariable;
+import io.github.backstop.migration.application.EnvironmentVariable;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.migration.cell;
 
+import io.github.backstop.migration.application.Origin;
 import io.github.backstop.migration.cell.WildFlyModel.Entry;
-import io.github.backstop.migration.internal.Origin;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;

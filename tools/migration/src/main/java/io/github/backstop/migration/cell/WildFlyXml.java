@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.migration.cell;
 
-import io.github.backstop.migration.internal.PostgresAdvice;
+import io.github.backstop.migration.application.PostgresAdvice;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.migration.plan;
 
+import io.github.backstop.migration.application.ArchiveContents;
+import io.github.backstop.migration.application.Verdict;
 import io.github.backstop.migration.cell.Archive;
 import io.github.backstop.migration.cell.ModuleConfig;
 import io.github.backstop.migration.cell.Reference;
-import io.github.backstop.migration.internal.ArchiveContents;
-import io.github.backstop.migration.internal.Verdict;
 import java.util.List;
 import java.util.Optional;
 

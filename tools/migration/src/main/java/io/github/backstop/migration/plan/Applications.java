@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.migration.plan;
 
+import io.github.backstop.migration.application.JndiNames;
 import io.github.backstop.migration.cell.Application;
 import io.github.backstop.migration.cell.ModuleConfig;
 import io.github.backstop.migration.cell.Reference;
 import io.github.backstop.migration.cell.Resource;
-import io.github.backstop.migration.internal.JndiNames;
 import io.github.backstop.migration.plan.ApplicationPlan.BoundReference;
 import io.github.backstop.migration.plan.ApplicationPlan.ModulePlan;
 import io.github.backstop.migration.plan.ApplicationPlan.Target;

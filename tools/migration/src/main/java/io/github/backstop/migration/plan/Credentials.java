@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.migration.plan;
 
+import io.github.backstop.migration.application.EnvironmentVariable;
+import io.github.backstop.migration.application.Origin;
 import io.github.backstop.migration.cell.Resource;
 import io.github.backstop.migration.cell.Security;
 import io.github.backstop.migration.cell.ServerConfig;
-import io.github.backstop.migration.internal.EnvironmentVariable;
-import io.github.backstop.migration.internal.Origin;
 import io.github.backstop.migration.plan.Finding.Kind;
 import java.util.HashMap;
 import java.util.List;

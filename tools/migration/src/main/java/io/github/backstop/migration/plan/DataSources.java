@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.migration.plan;
 
+import io.github.backstop.migration.application.Change;
+import io.github.backstop.migration.application.DatabaseVendor;
+import io.github.backstop.migration.application.DriverClass;
+import io.github.backstop.migration.application.TargetServer;
+import io.github.backstop.migration.application.XaWrapper;
 import io.github.backstop.migration.cell.Resource;
-import io.github.backstop.migration.internal.Change;
-import io.github.backstop.migration.internal.DatabaseVendor;
-import io.github.backstop.migration.internal.DriverClass;
-import io.github.backstop.migration.internal.TargetServer;
-import io.github.backstop.migration.internal.XaWrapper;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

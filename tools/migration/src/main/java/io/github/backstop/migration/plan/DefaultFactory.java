@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.migration.plan;
 
-import io.github.backstop.migration.internal.Change;
-import io.github.backstop.migration.internal.JndiNames;
-import io.github.backstop.migration.internal.ModuleMessaging.Use;
-import io.github.backstop.migration.internal.TargetServer;
+import io.github.backstop.migration.application.Change;
+import io.github.backstop.migration.application.JndiNames;
+import io.github.backstop.migration.application.ModuleMessaging.Use;
+import io.github.backstop.migration.application.TargetServer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

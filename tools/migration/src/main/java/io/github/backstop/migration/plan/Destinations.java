@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.migration.plan;
 
+import io.github.backstop.migration.application.AdapterRules;
+import io.github.backstop.migration.application.Origin;
 import io.github.backstop.migration.cell.Resource;
-import io.github.backstop.migration.internal.AdapterRules;
-import io.github.backstop.migration.internal.Origin;
 import io.github.backstop.migration.plan.Finding.Kind;
 import java.util.LinkedHashMap;
 import java.util.List;

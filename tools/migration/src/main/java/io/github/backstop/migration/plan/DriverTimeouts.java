@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.migration.plan;
 
-import io.github.backstop.migration.internal.DatabaseVendor;
-import io.github.backstop.migration.internal.DriverClass;
+import io.github.backstop.migration.application.DatabaseVendor;
+import io.github.backstop.migration.application.DriverClass;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

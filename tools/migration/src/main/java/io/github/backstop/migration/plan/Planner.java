@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.migration.plan;
 
+import io.github.backstop.migration.application.Namespace;
+import io.github.backstop.migration.application.Origin;
+import io.github.backstop.migration.application.ServerSetup;
 import io.github.backstop.migration.cell.Application;
 import io.github.backstop.migration.cell.BeanBinding;
 import io.github.backstop.migration.cell.Cell;
@@ -8,9 +11,6 @@ import io.github.backstop.migration.cell.ListenerPortConfig;
 import io.github.backstop.migration.cell.Resource;
 import io.github.backstop.migration.cell.ServerConfig;
 import io.github.backstop.migration.cell.Source;
-import io.github.backstop.migration.internal.Namespace;
-import io.github.backstop.migration.internal.Origin;
-import io.github.backstop.migration.internal.ServerSetup;
 import io.github.backstop.migration.plan.Finding.Kind;
 import java.util.ArrayList;
 import java.util.HashSet;

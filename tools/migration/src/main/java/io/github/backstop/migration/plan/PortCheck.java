@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.migration.plan;
 
+import io.github.backstop.migration.application.AdapterRules;
+import io.github.backstop.migration.application.Change;
+import io.github.backstop.migration.application.EnvironmentVariable;
+import io.github.backstop.migration.application.Origin;
+import io.github.backstop.migration.application.TargetServer;
 import io.github.backstop.migration.cell.BeanBinding;
-import io.github.backstop.migration.internal.AdapterRules;
-import io.github.backstop.migration.internal.Change;
-import io.github.backstop.migration.internal.EnvironmentVariable;
-import io.github.backstop.migration.internal.Origin;
-import io.github.backstop.migration.internal.TargetServer;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.HashMap;

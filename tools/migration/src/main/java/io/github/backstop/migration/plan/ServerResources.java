@@ -1,17 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.migration.plan;
 
+import io.github.backstop.migration.application.AdapterRules;
+import io.github.backstop.migration.application.DefinedResources;
+import io.github.backstop.migration.application.DestinationDefinition;
+import io.github.backstop.migration.application.JndiNames;
+import io.github.backstop.migration.application.Origin;
 import io.github.backstop.migration.cell.BeanBinding;
 import io.github.backstop.migration.cell.Cell;
 import io.github.backstop.migration.cell.ListenerPortConfig;
 import io.github.backstop.migration.cell.Resource;
 import io.github.backstop.migration.cell.ServerConfig;
 import io.github.backstop.migration.cell.Source;
-import io.github.backstop.migration.internal.AdapterRules;
-import io.github.backstop.migration.internal.DefinedResources;
-import io.github.backstop.migration.internal.DestinationDefinition;
-import io.github.backstop.migration.internal.JndiNames;
-import io.github.backstop.migration.internal.Origin;
 import io.github.backstop.migration.plan.Finding.Kind;
 import java.util.HashMap;
 import java.util.List;

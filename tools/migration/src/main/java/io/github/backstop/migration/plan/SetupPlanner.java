@@ -1,18 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.migration.plan;
 
+import io.github.backstop.migration.application.ConfigEditor;
+import io.github.backstop.migration.application.EditPlan;
+import io.github.backstop.migration.application.Namespace;
+import io.github.backstop.migration.application.Origin;
+import io.github.backstop.migration.application.ProductionProfile;
+import io.github.backstop.migration.application.ServerRuntime;
+import io.github.backstop.migration.application.ServerSetup;
+import io.github.backstop.migration.application.TargetServer;
 import io.github.backstop.migration.cell.Application;
 import io.github.backstop.migration.cell.ModuleConfig;
 import io.github.backstop.migration.cell.ServerConfig;
 import io.github.backstop.migration.cell.Source;
-import io.github.backstop.migration.internal.ConfigEditor;
-import io.github.backstop.migration.internal.EditPlan;
-import io.github.backstop.migration.internal.Namespace;
-import io.github.backstop.migration.internal.Origin;
-import io.github.backstop.migration.internal.ProductionProfile;
-import io.github.backstop.migration.internal.ServerRuntime;
-import io.github.backstop.migration.internal.ServerSetup;
-import io.github.backstop.migration.internal.TargetServer;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;

@@ -5,7 +5,7 @@ import io.github.backstop.migration.cell.BeanBinding;
 import io.github.backstop.migration.cell.ListenerPortConfig;
 import io.github.backstop.migration.cell.Resource;
 import io.github.backstop.migration.plan.Finding.Kind;
-import io.github.backstop.port.internal.rules.PortKind;
+import io.github.backstop.port.rules.PortKind;
 import java.util.List;
 import java.util.Map;
 

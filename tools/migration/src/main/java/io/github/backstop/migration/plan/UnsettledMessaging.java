@@ -1,17 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.migration.plan;
 
+import io.github.backstop.migration.application.AdapterRules;
+import io.github.backstop.migration.application.Change;
+import io.github.backstop.migration.application.JndiNames;
+import io.github.backstop.migration.application.ModuleMessaging.Use;
+import io.github.backstop.migration.application.Origin;
+import io.github.backstop.migration.application.UnreadFiles;
 import io.github.backstop.migration.cell.Application;
 import io.github.backstop.migration.cell.BeanBinding;
 import io.github.backstop.migration.cell.ModuleConfig;
 import io.github.backstop.migration.cell.Reference;
 import io.github.backstop.migration.cell.Source;
-import io.github.backstop.migration.internal.AdapterRules;
-import io.github.backstop.migration.internal.Change;
-import io.github.backstop.migration.internal.JndiNames;
-import io.github.backstop.migration.internal.ModuleMessaging.Use;
-import io.github.backstop.migration.internal.Origin;
-import io.github.backstop.migration.internal.UnreadFiles;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

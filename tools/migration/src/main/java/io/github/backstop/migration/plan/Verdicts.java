@@ -1,20 +1,20 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.migration.plan;
 
+import io.github.backstop.migration.application.Change;
+import io.github.backstop.migration.application.Components;
+import io.github.backstop.migration.application.JndiNames;
+import io.github.backstop.migration.application.LibertyFeatures;
+import io.github.backstop.migration.application.NamedStrings;
+import io.github.backstop.migration.application.Namespace;
+import io.github.backstop.migration.application.Origin;
+import io.github.backstop.migration.application.ServerRuntime;
+import io.github.backstop.migration.application.TargetServer;
+import io.github.backstop.migration.application.Verdict;
 import io.github.backstop.migration.cell.Application;
 import io.github.backstop.migration.cell.BeanBinding;
 import io.github.backstop.migration.cell.ModuleConfig;
 import io.github.backstop.migration.cell.Source;
-import io.github.backstop.migration.internal.Change;
-import io.github.backstop.migration.internal.Components;
-import io.github.backstop.migration.internal.JndiNames;
-import io.github.backstop.migration.internal.LibertyFeatures;
-import io.github.backstop.migration.internal.NamedStrings;
-import io.github.backstop.migration.internal.Namespace;
-import io.github.backstop.migration.internal.Origin;
-import io.github.backstop.migration.internal.ServerRuntime;
-import io.github.backstop.migration.internal.TargetServer;
-import io.github.backstop.migration.internal.Verdict;
 import io.github.backstop.migration.plan.ApplicationPlan.ModulePlan;
 import io.github.backstop.migration.plan.Finding.Kind;
 import java.nio.file.Path;

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.migration.write;
 
+import io.github.backstop.migration.application.ArchiveContents;
+import io.github.backstop.migration.application.JakartaProfile;
+import io.github.backstop.migration.application.Namespace;
 import io.github.backstop.migration.cell.Archive;
-import io.github.backstop.migration.internal.ArchiveContents;
-import io.github.backstop.migration.internal.JakartaProfile;
-import io.github.backstop.migration.internal.Namespace;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.IOException;

@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.migration.write;
 
+import io.github.backstop.migration.application.Components;
+import io.github.backstop.migration.application.JndiNames;
+import io.github.backstop.migration.application.Namespace;
+import io.github.backstop.migration.application.TargetServer;
+import io.github.backstop.migration.application.WildFlyBeans;
 import io.github.backstop.migration.cell.BeanBinding;
 import io.github.backstop.migration.cell.ModuleConfig;
 import io.github.backstop.migration.cell.Reference;
-import io.github.backstop.migration.internal.Components;
-import io.github.backstop.migration.internal.JndiNames;
-import io.github.backstop.migration.internal.Namespace;
-import io.github.backstop.migration.internal.TargetServer;
-import io.github.backstop.migration.internal.WildFlyBeans;
 import io.github.backstop.migration.plan.ApplicationPlan;
 import io.github.backstop.migration.plan.ApplicationPlan.BoundReference;
 import io.github.backstop.migration.plan.PortPlan;

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.migration.write;
 
-import io.github.backstop.migration.internal.LibertyFeatures;
-import io.github.backstop.migration.internal.TargetServer;
+import io.github.backstop.migration.application.LibertyFeatures;
+import io.github.backstop.migration.application.TargetServer;
 import io.github.backstop.migration.plan.ServerPlan;
 import java.util.Map;
 import java.util.TreeMap;

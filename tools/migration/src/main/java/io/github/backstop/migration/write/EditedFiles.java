@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.migration.write;
 
+import io.github.backstop.migration.application.ConfigEditor;
+import io.github.backstop.migration.application.EditPlan;
+import io.github.backstop.migration.application.Namespace;
+import io.github.backstop.migration.application.Origin;
+import io.github.backstop.migration.application.WildFlyBeans;
 import io.github.backstop.migration.cell.BeanBinding;
-import io.github.backstop.migration.internal.ConfigEditor;
-import io.github.backstop.migration.internal.EditPlan;
-import io.github.backstop.migration.internal.Namespace;
-import io.github.backstop.migration.internal.Origin;
-import io.github.backstop.migration.internal.WildFlyBeans;
 import io.github.backstop.migration.plan.ApplicationPlan;
 import io.github.backstop.migration.plan.PortPlan;
 import io.github.backstop.migration.plan.ServerPlan;

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.migration.write;
 
+import io.github.backstop.migration.application.LibertyEditor;
+import io.github.backstop.migration.application.Origin.ConfigElement;
 import io.github.backstop.migration.cell.BeanBinding;
-import io.github.backstop.migration.internal.LibertyEditor;
-import io.github.backstop.migration.internal.Origin.ConfigElement;
 import io.github.backstop.migration.plan.ApplicationPlan;
 import io.github.backstop.migration.plan.ServerPlan;
 import java.util.ArrayList;

@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.migration.write;
 
-import static io.github.backstop.migration.internal.XmlDocuments.children;
+import static io.github.backstop.migration.application.XmlDocuments.children;
 
+import io.github.backstop.migration.application.JndiNames;
+import io.github.backstop.migration.application.XmlDocuments;
 import io.github.backstop.migration.cell.Descriptor;
 import io.github.backstop.migration.cell.ModuleConfig;
 import io.github.backstop.migration.cell.Reference;
-import io.github.backstop.migration.internal.JndiNames;
-import io.github.backstop.migration.internal.XmlDocuments;
 import io.github.backstop.migration.plan.ApplicationPlan;
 import io.github.backstop.migration.plan.ApplicationPlan.BoundReference;
 import io.github.backstop.migration.plan.ApplicationPlan.ModulePlan;

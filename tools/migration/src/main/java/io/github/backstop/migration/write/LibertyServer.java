@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.migration.write;
 
+import io.github.backstop.migration.application.LibertyFeatures;
+import io.github.backstop.migration.application.Origin;
+import io.github.backstop.migration.application.TargetServer;
 import io.github.backstop.migration.cell.BeanBinding;
-import io.github.backstop.migration.internal.LibertyFeatures;
-import io.github.backstop.migration.internal.Origin;
-import io.github.backstop.migration.internal.TargetServer;
 import io.github.backstop.migration.plan.ApplicationPlan;
 import io.github.backstop.migration.plan.DataSourcePlan;
 import io.github.backstop.migration.plan.DestinationPlan;

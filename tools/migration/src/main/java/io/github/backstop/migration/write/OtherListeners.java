@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.migration.write;
 
-import io.github.backstop.migration.internal.ModuleMessaging;
-import io.github.backstop.migration.internal.XmlDocuments;
+import io.github.backstop.migration.application.ModuleMessaging;
+import io.github.backstop.migration.application.XmlDocuments;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.migration.write;
 
-import io.github.backstop.migration.internal.JndiNames;
-import io.github.backstop.migration.internal.ProductionProfile;
+import io.github.backstop.migration.application.JndiNames;
+import io.github.backstop.migration.application.ProductionProfile;
 import io.github.backstop.migration.plan.ApplicationPlan;
 import io.github.backstop.migration.plan.DestinationPlan;
 import io.github.backstop.migration.plan.Placeholder;

@@ -6,8 +6,6 @@ import io.github.backstop.migration.plan.ApplicationPlan;
 import io.github.backstop.migration.plan.Finding;
 import io.github.backstop.migration.plan.Placeholder;
 import io.github.backstop.migration.plan.ServerPlan;
-import io.github.backstop.migration.write.internal.Advice;
-import io.github.backstop.migration.write.internal.VerdictLines;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

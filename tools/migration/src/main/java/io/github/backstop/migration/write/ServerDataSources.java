@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.migration.write;
 
-import io.github.backstop.migration.internal.TargetServer;
-import io.github.backstop.migration.internal.XaWrapper;
+import io.github.backstop.migration.application.TargetServer;
+import io.github.backstop.migration.application.XaWrapper;
 import io.github.backstop.migration.plan.DataSourcePlan;
 import io.github.backstop.migration.plan.DataSourcePlan.DriverJar;
 import io.github.backstop.migration.plan.ServerPlan;

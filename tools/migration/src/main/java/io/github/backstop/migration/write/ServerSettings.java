@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.migration.write;
 
-import io.github.backstop.migration.internal.JndiNames;
-import io.github.backstop.migration.internal.TargetServer;
+import io.github.backstop.migration.application.JndiNames;
+import io.github.backstop.migration.application.TargetServer;
 import io.github.backstop.migration.plan.PoolPlan;
 import io.github.backstop.migration.plan.ServerPlan;
 import java.util.LinkedHashMap;

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.migration.write;
 
-import io.github.backstop.migration.internal.Namespace;
-import io.github.backstop.migration.internal.ServerSetup;
-import io.github.backstop.migration.internal.TargetServer;
-import io.github.backstop.migration.internal.TransactionLevel;
+import io.github.backstop.migration.application.Namespace;
+import io.github.backstop.migration.application.ServerSetup;
+import io.github.backstop.migration.application.TargetServer;
+import io.github.backstop.migration.application.TransactionLevel;
 import io.github.backstop.migration.plan.DestinationPlan;
 import io.github.backstop.migration.plan.PoolPlan;
 import io.github.backstop.migration.plan.PortPlan;

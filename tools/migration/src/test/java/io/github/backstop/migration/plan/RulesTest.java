@@ -3,10 +3,10 @@ package io.github.backstop.migration.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.backstop.common.property.PropertyTable;
+import io.github.backstop.common.property.PropertyValues;
+import io.github.backstop.common.property.SettingSource;
 import io.github.backstop.connector.DestinationProperties;
-import io.github.backstop.port.settings.PropertyTable;
-import io.github.backstop.port.settings.PropertyValues;
-import io.github.backstop.port.settings.SettingSource;
 import io.github.backstop.ra.config.AdapterProperties;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -3,13 +3,13 @@ package io.github.backstop.migration.write;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.backstop.common.property.InvalidPropertyException;
+import io.github.backstop.migration.application.TargetServer;
+import io.github.backstop.migration.application.Verdict;
 import io.github.backstop.migration.cell.BeanBinding;
-import io.github.backstop.migration.internal.TargetServer;
-import io.github.backstop.migration.internal.Verdict;
 import io.github.backstop.migration.plan.Finding.Kind;
 import io.github.backstop.migration.plan.PortPlan;
 import io.github.backstop.migration.plan.ServerPlan;
-import io.github.backstop.port.settings.InvalidPropertyException;
 import io.github.backstop.ra.BackstopListenerPort;
 import io.github.backstop.ra.DeploymentCheck;
 import io.github.backstop.ra.ListenerPortSettings;

@@ -3,13 +3,13 @@ package io.github.backstop.migration.write;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.backstop.common.property.PropertyTable;
+import io.github.backstop.common.property.PropertyValues;
+import io.github.backstop.common.property.SettingSource;
 import io.github.backstop.migration.cell.Cell;
 import io.github.backstop.migration.plan.Planner;
 import io.github.backstop.migration.plan.PoolPlan;
 import io.github.backstop.migration.plan.PortPlan;
-import io.github.backstop.port.settings.PropertyTable;
-import io.github.backstop.port.settings.PropertyValues;
-import io.github.backstop.port.settings.SettingSource;
 import io.github.backstop.ra.config.AdapterProperties;
 import java.nio.file.Path;
 import java.util.Map;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.builder;
 
-import io.github.backstop.port.settings.PortProperties;
+import io.github.backstop.port.config.PortProperties;
 import io.github.backstop.ra.built.BuiltSpec;
 import jakarta.resource.spi.ActivationSpec;
 import java.io.IOException;

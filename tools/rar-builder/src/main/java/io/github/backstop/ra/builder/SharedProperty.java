@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.builder;
 
-import io.github.backstop.port.settings.PortProperties;
+import io.github.backstop.port.config.PortProperties;
 import java.lang.reflect.Method;
 import java.util.Arrays;
 import java.util.List;

@@ -1,18 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.spring.fleet.internal;
 
-import io.github.backstop.fleet.internal.journal.Journal;
-import io.github.backstop.fleet.internal.member.Fleet;
-import io.github.backstop.fleet.internal.member.FleetMXBean;
-import io.github.backstop.fleet.internal.member.QueueReport;
-import io.github.backstop.fleet.internal.ports.MessageCount;
-import io.github.backstop.fleet.internal.ports.PortActivity;
-import io.github.backstop.fleet.internal.ports.PortSignals;
-import io.github.backstop.fleet.internal.ports.Ports;
-import io.github.backstop.fleet.internal.ports.QueueFigures;
-import io.github.backstop.fleet.internal.ports.QueueSignal;
-import io.github.backstop.fleet.internal.watch.Watch;
-import io.github.backstop.fleet.internal.watch.WatchSettings;
+import io.github.backstop.fleet.journal.Journal;
+import io.github.backstop.fleet.member.Fleet;
+import io.github.backstop.fleet.member.FleetMXBean;
+import io.github.backstop.fleet.member.QueueReport;
+import io.github.backstop.fleet.ports.MessageCount;
+import io.github.backstop.fleet.ports.PortActivity;
+import io.github.backstop.fleet.ports.PortSignals;
+import io.github.backstop.fleet.ports.Ports;
+import io.github.backstop.fleet.ports.QueueFigures;
+import io.github.backstop.fleet.ports.QueueSignal;
+import io.github.backstop.fleet.watch.Watch;
+import io.github.backstop.fleet.watch.WatchSettings;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.Comparator;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.spring.fleet.internal;
 
-import io.github.backstop.port.internal.environment.ServerProperties;
+import io.github.backstop.common.ServerProperties;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.nio.file.Path;

@@ -4,8 +4,8 @@ package io.github.backstop.spring.fleet.internal;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
-import io.github.backstop.fleet.internal.watch.WatchSettings;
-import io.github.backstop.fleet.internal.watch.WebhookProbe;
+import io.github.backstop.fleet.watch.WatchSettings;
+import io.github.backstop.fleet.watch.WebhookProbe;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;

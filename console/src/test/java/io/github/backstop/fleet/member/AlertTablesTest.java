@@ -1,0 +1,162 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.fleet.member;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.github.backstop.fleet.journal.SharedPostgres;
+import io.github.backstop.fleet.journal.Sql;
+import io.github.backstop.fleet.watch.ListedOrphans;
+import io.github.backstop.fleet.watch.Watch;
+import io.github.backstop.fleet.watch.WebhookReceiver;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Opens the stored alerts of releases. Never change these files. Needs PostgreSQL's programs. */
+@Tag("console")
+class AlertTablesTest {
+    @RegisterExtension
+    static final SharedPostgres POSTGRES = new SharedPostgres();
+
+    private static final Path FILES = Path.of("src/test/resources/io/github/backstop/console/released");
+
+    @TempDir
+    private Path directory;
+    private Instant now = Instant.now();
+
+    private TestServer open(String file, String answering, String name) throws Exception {
+        POSTGRES.sql(Files.readString(FILES.resolve(file)));
+        POSTGRES.sql("update backstop_server set seen_at = now() - interval '1 hour'; update backstop_server set "
+                + "seen_at = now() + interval '1 hour' where name = '" + answering + "'");
+        TestServer server = TestServer.start(name, POSTGRES, directory);
+        await().until(() -> !server.fleet.view().ports().isEmpty());
+        return server;
+    }
+
+    private void look(Watch watch) {
+        now = now.plusSeconds(60);
+        watch.runAt(now);
+    }
+
+    @Test
+    void thoseWithoutAnActionAreNotSentAgain() throws Exception {
+        try (TestServer later = open("d2fd736f/postgres.sql", "one", "later");
+                WebhookReceiver chat = new WebhookReceiver(); Watch watch = later.watch(chat.settings(0))) {
+            POSTGRES.sql("delete from backstop_notification");
+            IntStream.range(0, 5).forEach(more -> look(watch));
+
+            assertThat(chat.events()).isEmpty();
+            List<String> actions = later.journal.database().transaction(connection ->
+                    Sql.query(connection, "select actions from backstop_alert", row -> row.getString(1)));
+            assertThat(actions).isNotEmpty().doesNotContain("");
+        }
+    }
+
+    /** Here and on H2, recovery on "one" had left branches, and its bean's reply queue was full. */
+    @Test
+    void anotherServerReadsTheCauseOfOneAndDoesNotSendItAgain() throws Exception {
+        try (TestServer later = open("0d389039/postgres.sql", "one", "later");
+                WebhookReceiver chat = new WebhookReceiver(); Watch watch = later.watch(chat.settings(0))) {
+            IntStream.range(0, 5).forEach(more -> look(watch));
+
+            assertThat(chat.events()).isEmpty();
+            FleetPort port = later.fleet.view().ports().get(0);
+            assertThat(Diagnoses.of(port, port.worst()).text()).contains("(MQRC_Q_FULL 2053)", "raise its MAXDEPTH");
+        }
+    }
+
+    /** The ordered port on "one" waited at a failed message that had ten minutes to live. */
+    @Test
+    void anotherServerReadsTheExceptionAndTheExpiryOfOne() throws Exception {
+        try (TestServer later = open("6f2b6c70/postgres.sql", "one", "later");
+                WebhookReceiver chat = new WebhookReceiver(); Watch watch = later.watch(chat.settings(0))) {
+            IntStream.range(0, 5).forEach(more -> look(watch));
+            assertThat(chat.events()).isEmpty();
+
+            POSTGRES.sql("delete from backstop_alert");
+
+            await().untilAsserted(() -> {
+                look(watch);
+                assertThat(chat.accepted).singleElement().asString()
+                        .contains("The exception is java.io.IOException.", "expire while they wait");
+            });
+        }
+    }
+
+    /** Every delivery on "shop-b" had failed, and it was between two pauses. */
+    @Test
+    void anotherServerWaitsForTheCommitOfTheOneThatPaused() throws Exception {
+        try (TestServer later = open("246ec61c/postgres.sql", "shop-b", "later");
+                WebhookReceiver chat = new WebhookReceiver(); Watch watch = later.watch(chat.settings(0))) {
+            POSTGRES.sql("update backstop_server set seen_at = now() + interval '1 hour' where name = 'shop-a'; "
+                    + "update backstop_port set flows = true");
+            await().until(() -> later.fleet.view().ports().get(0), port -> port.flows() && port.servers() == 2);
+            IntStream.range(0, 5).forEach(more -> look(watch));
+            assertThat(chat.events()).isEmpty();
+
+            POSTGRES.sql("update backstop_port set facts = replace(facts, 'doubt=OPEN', 'doubt=LAPSED')");
+
+            await().untilAsserted(() -> {
+                look(watch);
+                assertThat(chat.accepted).singleElement().asString().contains("on server shop-b", "may remain there");
+            });
+        }
+    }
+
+    /** On "one", LP.ORDERS was paused, and LP.REFUNDS waited for recovery. */
+    @Test
+    void anotherServerReadsThePauseOfOneAndTheRemedyOfItsWait() throws Exception {
+        try (TestServer later = TestServer.start("later", POSTGRES, directory)) {
+            POSTGRES.sql(Files.readString(FILES.resolve("246ec61c/ports.sql"))
+                    + "update backstop_server set seen_at = now() + interval '1 hour' where name = 'one'");
+
+            List<FleetPort> ports = await().until(() -> later.fleet.view().ports(), found -> found.size() == 2);
+
+            assertThat(ports).filteredOn(port -> port.name().equals("LP.ORDERS")).extracting(FleetPort::doubts)
+                    .containsExactly(Map.of("one", Doubt.PAUSED));
+            assertThat(ports).filteredOn(port -> port.name().equals("LP.REFUNDS"))
+                    .flatExtracting(port -> Diagnoses.of(port, port.worst()).brief()).last().asString()
+                    .contains("waiting for database shop", "delete /srv/shop/backstop/shop.database");
+        }
+    }
+
+    @Test
+    void theyKeepTheirActionsAndWitnessesOnH2() throws Exception {
+        try (TestServer later = TestServer.onReleasedH2(FILES.resolve("0d389039"), directory)) {
+            List<String> alerts = later.journal.database().transaction(connection -> Sql.query(connection,
+                    "select concat_ws('|', kind, subject, actions, witnesses, servers) from backstop_alert",
+                    row -> row.getString(1)));
+
+            assertThat(alerts).containsExactlyInAnyOrder("PAUSED|LP.ORDERS|remedy-52817679+keep||1",
+                    "ORPHANED_BRANCHES|queue manager QM1 on one|FOUND|2027-01-02T02:39:30.132Z|0");
+        }
+    }
+
+    /** Recovery on "one" had left branches, Spring Boot's "old" was gone, and "dock-a" had lost its queue manager. */
+    @Test
+    void theirActionsAndWitnessesDecideHowTheyEnd() throws Exception {
+        try (TestServer later = open("0d389039/alerts.sql", "dock-a", "later")) {
+            assertThat(later.overview()).contains("On server one, recovery after a crash has left prepared branches");
+        }
+        try (TestServer one = TestServer.start("one", POSTGRES, directory);
+                WebhookReceiver chat = new WebhookReceiver(); Watch watch = one.watch(chat.settings(0))) {
+            ListedOrphans.in(one.jmx, "EMPTY QM1");
+            one.fleet.retire("ORDERS");
+
+            await().untilAsserted(() -> {
+                look(watch);
+                assertThat(chat.events()).containsExactlyInAnyOrder("server_gone resolved old",
+                        "orphaned_branches resolved queue manager QM1 on one");
+            });
+            assertThat(chat.accepted).asString().contains("may have been repeated").doesNotContain("locked");
+        }
+    }
+}

@@ -1,0 +1,99 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.common.privacy;
+
+import java.util.regex.Pattern;
+
+/**
+ * A sentence that may quote an exception's text or a bean's reason. These can hold a message's body, so the sentence
+ * has a plain form without them, and keeps them in a field of their own. Thread safe.
+ */
+public final class Sentence {
+    private static final String CAUSE = "; cause";
+
+    private final String plain;
+    // An erasure changes these in place, because a port's timers know their state by its identity.
+    private volatile String whole;
+    private volatile String quote;
+
+    private Sentence(String plain, String whole, String quote) {
+        this.plain = plain;
+        this.whole = whole;
+        this.quote = quote;
+    }
+
+    /** For Backstop's own words. */
+    public static Sentence of(String words) {
+        return new Sentence(words, words, "");
+    }
+
+    /** @param standIn what the plain form has in place of the quote */
+    public static Sentence quoting(String quote, String standIn) {
+        return quote.equals(standIn) ? of(quote) : new Sentence(standIn, quote, quote);
+    }
+
+    /**
+     * For a sentence that comes as one string, as from a state file or another server. Every quote follows a colon, so
+     * only what is before the first is taken for Backstop's own words.
+     */
+    public static Sentence split(String whole) {
+        String[] parts = whole.split(": ", 2);
+        if (parts.length == 1) {
+            return of(whole);
+        } else if (parts[0].endsWith(CAUSE)) {
+            return new Sentence(parts[0].substring(0, parts[0].length() - CAUSE.length()), whole, parts[1]);
+        }
+        return quoting(whole, parts[0]);
+    }
+
+    /** Returns whether the text is about this message, and not about one whose id only starts like that. */
+    public static boolean names(String text, String messageId) {
+        return Pattern.compile("message " + Pattern.quote(messageId) + "(?:[ ,;]|: |$)").matcher(text).find();
+    }
+
+    public Sentence between(String before, String after) {
+        return new Sentence(before + plain + after, before + whole + after, quote);
+    }
+
+    /** The result has only this one's quote in its field. */
+    public Sentence followedBy(Sentence other) {
+        return new Sentence(plain + other.plain, whole + other.whole, quote);
+    }
+
+    /** Returns the form for consoles, health checks and the journal. */
+    public String plain() {
+        return plain;
+    }
+
+    /** Returns the form for the log and JMX. */
+    public String whole() {
+        return whole;
+    }
+
+    /** Returns what the plain form leaves out, or an empty string. */
+    public String quote() {
+        return quote;
+    }
+
+    /** Returns whether there was one left to erase. */
+    public boolean eraseQuote() {
+        boolean quoted = !whole.equals(plain);
+        whole = plain;
+        quote = ViewerLimit.classesAndFrames(quote);
+        return quoted;
+    }
+
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof Sentence sentence && plain.equals(sentence.plain);
+    }
+
+    @Override
+    public int hashCode() {
+        return plain.hashCode();
+    }
+
+    @Override
+    public String toString() {
+        return whole;
+    }
+}

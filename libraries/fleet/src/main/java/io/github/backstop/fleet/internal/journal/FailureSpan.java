@@ -1,7 +1,0 @@
-// SPDX-License-Identifier: Apache-2.0
-package io.github.backstop.fleet.internal.journal;
-
-import java.time.Instant;
-
-/** When a message first failed on one port and queue, and its latest failure there. */
-public record FailureSpan(Instant since, JournalEntry latest) { }

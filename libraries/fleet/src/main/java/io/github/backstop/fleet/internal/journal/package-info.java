@@ -1,3 +1,0 @@
-// SPDX-License-Identifier: Apache-2.0
-/** The failure journal: its buffer, its database and its queries. See console/README.md. */
-package io.github.backstop.fleet.internal.journal;

@@ -1,0 +1,89 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.fleet.journal;
+
+import io.github.backstop.formats.internal.TextCut;
+import io.github.backstop.port.failure.IdSearch;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+
+/** Writes each batch once. */
+final class EntryInserts {
+
+    /** Besides the first. A message that is retried without end must not push out the failures of others. */
+    static final int ATTEMPTS_KEPT = 20;
+
+    /** PostgreSQL refuses an index row of more than about 2,700 bytes. */
+    private static final int MAX_KEY_LENGTH = 500;
+    private static final int MAX_TEXT_LENGTH = 8000;
+
+    private static final String INSERT = "insert into backstop_entry (kind, occurred_at, server, port, code, summary, "
+            + "operator_name, job, message_id, fingerprint, put_time_hash, origin_queue, bean, delivery_count, "
+            + "exception_class, frame, trace, subscription_queue) values (" + Sql.placeholders(18) + ")";
+
+    private final String writer = UUID.randomUUID().toString();
+    private final String server;
+
+    EntryInserts(String server) {
+        this.server = server;
+    }
+
+    /** Returns the number of rows written. */
+    int insert(Connection connection, Backlog.Batch batch) throws SQLException {
+        Sql.update(connection, "insert into backstop_writer values (?, 0, current_timestamp) on conflict do nothing",
+                writer);
+        if (Sql.update(connection, "update backstop_writer set batch = ?, written_at = current_timestamp "
+                + "where id = ? and batch < ?", batch.number(), writer, batch.number()) == 0) {
+            return 0;
+        }
+        List<Object[]> rows = new ArrayList<>();
+        Map<MessageKey, Integer> looping = new HashMap<>();
+        for (PendingEntry entry : batch.entries()) {
+            for (String messageId : entry.messageIds()) {
+                MessageKey key = new MessageKey(stored(messageId), key(entry, "fingerprint"));
+                rows.add(row(entry, key));
+                if (entry.deliveryCount() > ATTEMPTS_KEPT && !messageId.isEmpty()) {
+                    looping.put(key, entry.deliveryCount());
+                }
+            }
+        }
+        Sql.batch(connection, INSERT, rows);
+        for (Map.Entry<MessageKey, Integer> message : looping.entrySet()) {
+            MessageKey key = message.getKey();
+            Sql.update(connection, "delete from backstop_entry where message_id = ? and kind = 'FAILURE' "
+                    + "and put_time_hash = ? and fingerprint = ? and delivery_count between 2 and ?",
+                    key.messageId(), key.putTimeHash(), key.fingerprint(), message.getValue() - ATTEMPTS_KEPT);
+        }
+        return rows.size();
+    }
+
+    /** Writes entries that never wait in the backlog, because they belong to the caller's transaction. */
+    void insert(Connection connection, List<PendingEntry> entries) throws SQLException {
+        Sql.batch(connection, INSERT, entries.stream().flatMap(entry -> entry.messageIds().stream()
+                .map(id -> row(entry, new MessageKey(stored(id), "")))).toList());
+    }
+
+    private Object[] row(PendingEntry entry, MessageKey message) {
+        return new Object[] {entry.get("kind"), entry.at(), server, key(entry, "port"), key(entry, "code"),
+            text(entry, "text"), key(entry, "operator"), key(entry, "job"), message.messageId(), message.fingerprint(),
+            message.putTimeHash(), text(entry, "queue"), text(entry, "bean"), entry.deliveryCount(),
+            text(entry, "exceptionClass"), text(entry, "frame"), text(entry, "trace"), key(entry, "subscriptionQueue")};
+    }
+
+    /** An action is recorded with the id as its operator wrote it. */
+    static String stored(String messageId) {
+        return TextCut.within(IdSearch.whole(messageId), MAX_KEY_LENGTH);
+    }
+
+    private static String key(PendingEntry entry, String name) {
+        return TextCut.within(entry.get(name), MAX_KEY_LENGTH);
+    }
+
+    private static String text(PendingEntry entry, String name) {
+        return TextCut.within(entry.get(name), MAX_TEXT_LENGTH);
+    }
+}

@@ -1,0 +1,134 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.fleet.journal;
+
+import io.github.backstop.common.privacy.Sentence;
+import io.github.backstop.fleet.journal.FailureMatches.Candidate;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.OffsetDateTime;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Reads entries. */
+final class EntryQueries {
+
+    private static final int IDS_PER_QUERY = 100;
+
+    private EntryQueries() { }
+
+    static List<JournalEntry> history(Connection connection, HistoryQuery query) throws SQLException {
+        List<JournalEntry> entries = new ArrayList<>();
+        Set<String> ids = query.messageId().isEmpty() ? Set.of("") : IdLookup.forFinding(connection, query.messageId());
+        for (String id : ids) {
+            entries.addAll(newestOfEachKind(connection, query.messageId(id)));
+        }
+        return entries.stream().sorted(Comparator.comparingLong(JournalEntry::id).reversed()).limit(query.limit())
+                .toList();
+    }
+
+    /** One query for each kind, so that each is a short range of an index however long the history is. */
+    private static List<JournalEntry> newestOfEachKind(Connection connection, HistoryQuery query) throws SQLException {
+        Map<String, String> filters = new LinkedHashMap<>();
+        filters.put("message_id", query.messageId());
+        filters.put("job", query.job());
+        filters.put("port", query.port());
+        filters.values().removeIf(String::isEmpty);
+        StringBuilder more = new StringBuilder();
+        List<Object> values = new ArrayList<>(filters.values());
+        if (!query.operator().isEmpty()) {
+            more.append("(operator_name = ? or position(? in operator_name) = 1) and ");
+            Collections.addAll(values, query.operator(), query.operator() + " at ");
+        }
+        query.from().ifPresent(time -> {
+            more.append("occurred_at >= ? and ");
+            values.add(time);
+        });
+        query.to().ifPresent(time -> {
+            more.append("occurred_at < ? and ");
+            values.add(time);
+        });
+        // H2 reads in index order only if ORDER BY also names the index's constant columns.
+        String sql = "select * from backstop_entry where "
+                + filters.keySet().stream().map(column -> column + " = ? and ").collect(Collectors.joining())
+                + more + "kind = ? and id < ? order by "
+                + filters.keySet().stream().findFirst().map(column -> column + ", ").orElse("")
+                + "kind, id desc limit " + query.limit();
+        List<JournalEntry> entries = new ArrayList<>();
+        for (JournalEntry.Kind kind : query.kinds()) {
+            List<Object> parameters = new ArrayList<>(values);
+            Collections.addAll(parameters, kind.name(), query.before());
+            entries.addAll(Sql.query(connection, sql, EntryQueries::entry, parameters.toArray()));
+        }
+        return entries;
+    }
+
+    static Map<MessageKey, List<FailureSpan>> spans(Connection connection, Collection<MessageKey> messages)
+            throws SQLException {
+        Map<MessageKey, Collection<List<Candidate>>> matches = new HashMap<>();
+        FailureMatches.of(connection, messages).forEach((key, all) -> matches.put(key, all.stream().collect(
+                Collectors.groupingBy(one -> List.of(one.port(), one.queue()), LinkedHashMap::new, Collectors.toList()))
+                .values()));
+        Map<Long, JournalEntry> entries = byId(connection,
+                matches.values().stream().flatMap(Collection::stream).map(all -> all.get(0).id()).distinct().toList());
+        Map<MessageKey, List<FailureSpan>> spans = new HashMap<>();
+        matches.forEach((key, ports) -> ports.forEach(all -> Optional.ofNullable(entries.get(all.get(0).id()))
+                .ifPresent(latest -> spans.computeIfAbsent(key, any -> new ArrayList<>())
+                        .add(new FailureSpan(all.get(all.size() - 1).at(), latest)))));
+        return spans;
+    }
+
+    static List<JournalEntry> failures(Connection connection, MessageKey message) throws SQLException {
+        List<Long> ids = FailureMatches.of(connection, List.of(message)).getOrDefault(message, List.of()).stream()
+                .limit(HistoryQuery.MAX_LIMIT).map(Candidate::id).toList();
+        return ids.stream().map(byId(connection, ids)::get).filter(Objects::nonNull).toList();
+    }
+
+    private static Map<Long, JournalEntry> byId(Connection connection, List<Long> ids) throws SQLException {
+        Map<Long, JournalEntry> entries = new HashMap<>();
+        for (List<Long> part : Sql.partition(ids, IDS_PER_QUERY)) {
+            Sql.query(connection, "select * from backstop_entry where id in (" + Sql.placeholders(part.size()) + ")",
+                    EntryQueries::entry, part.toArray()).forEach(entry -> entries.put(entry.id(), entry));
+        }
+        return entries;
+    }
+
+    private static JournalEntry entry(ResultSet row) throws SQLException {
+        JournalEntry.Kind kind = JournalEntry.Kind.valueOf(row.getString("kind"));
+        Optional<Failure> failure = kind != JournalEntry.Kind.FAILURE ? Optional.empty()
+                : Optional.of(new Failure(row.getString("origin_queue"), row.getString("bean"),
+                        row.getInt("delivery_count"), row.getString("exception_class"), row.getString("frame"),
+                        StoredText.trace(row.getString("port"), row.getString("trace")),
+                        StoredText.traceId(row.getString("trace")),
+                        Objects.requireNonNullElse(row.getString("subscription_queue"), "")));
+        return new JournalEntry(row.getLong("id"), kind, row.getObject("occurred_at", OffsetDateTime.class).toInstant(),
+                row.getString("server"), row.getString("port"), row.getString("code"),
+                kind == JournalEntry.Kind.ACTION ? row.getString("summary")
+                        : StoredText.summary(row.getString("port"), failure.isPresent(), row.getString("summary")),
+                row.getString("operator_name"), row.getString("job"), row.getString("message_id"), failure,
+                failure.isPresent() ? "" : StoredText.trace(row.getString("port"), row.getString("trace")));
+    }
+
+    /** Deletes a message's failures, moves and events, and returns their number. */
+    static int erase(Connection connection, String messageId) throws SQLException {
+        // A stop that a bean asked for, or that a restart or a cluster passed on, has the id only in its text.
+        List<Object[]> naming = new ArrayList<>();
+        Sql.query(connection, "select id, summary from backstop_entry where kind = 'EVENT' and message_id = '' "
+                + "and position(? in summary) > 0", row -> Map.entry(row.getLong("id"), row.getString("summary")),
+                messageId).stream().filter(event -> Sentence.names(event.getValue(), messageId))
+                .forEach(event -> naming.add(new Object[] {event.getKey()}));
+        Sql.batch(connection, "delete from backstop_entry where id = ?", naming);
+        return naming.size() + Sql.update(connection,
+                "delete from backstop_entry where message_id = ? and kind <> 'ACTION'", messageId);
+    }
+}

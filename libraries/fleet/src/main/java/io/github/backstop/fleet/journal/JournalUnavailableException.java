@@ -1,0 +1,36 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.fleet.journal;
+
+import java.io.IOException;
+import java.util.Objects;
+import java.util.stream.Stream;
+
+/** The journal's database cannot be opened or did not carry out a request. The message says why. */
+public final class JournalUnavailableException extends RuntimeException {
+
+    private static final long serialVersionUID = 1L;
+    private static final int MAX_CAUSES = 20;
+
+    JournalUnavailableException(String reason) {
+        super("The journal is unavailable: " + reason);
+    }
+
+    JournalUnavailableException(Throwable cause) {
+        this(reason(cause));
+        initCause(cause);
+    }
+
+    private static String reason(Throwable failure) {
+        // Further lines repeat the statement and its values.
+        String first = Objects.toString(failure.getMessage(), failure.toString()).lines().findFirst().orElse("")
+                .replaceAll("(\\w+\\.)+(MVStore|Execution)Exception: |; SQL statement:$", "");
+        // H2 buries "No space left on device" under several wrappers.
+        return causes(failure).filter(IOException.class::isInstance).map(Throwable::getMessage).filter(Objects::nonNull)
+                .filter(message -> !first.contains(message)).findFirst().map(message -> message + ": " + first)
+                .orElse(first);
+    }
+
+    static Stream<Throwable> causes(Throwable failure) {
+        return Stream.iterate(failure, Objects::nonNull, Throwable::getCause).limit(MAX_CAUSES);
+    }
+}

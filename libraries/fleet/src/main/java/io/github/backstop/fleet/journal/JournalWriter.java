@@ -1,0 +1,165 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.fleet.journal;
+
+import io.github.backstop.common.DaemonThreads;
+import io.github.backstop.common.FullHeap;
+import java.sql.SQLException;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
+
+/** The one thread that writes this server's entries. No delivery ever waits for it. */
+final class JournalWriter {
+
+    private static final Duration INTERVAL = Duration.ofMillis(500);
+    private static final Duration RETRY_INTERVAL = Duration.ofSeconds(5);
+    private static final Duration CHECK_INTERVAL = Duration.ofSeconds(30);
+    private static final Duration SLOW = Duration.ofSeconds(10);
+    private static final int MOST_LOGGED_REASONS = 20;
+    // Made in advance, because a full heap has no room for them.
+    private static final String STOPPED = new JournalUnavailableException("it has been stopped").getMessage();
+    private static final String NO_MEMORY = new JournalUnavailableException("the server is out of memory").getMessage();
+
+    private final JournalDatabase database;
+    private final Backlog backlog;
+    private final EntryInserts inserts;
+    private final Retention retention;
+    private final Clock clock;
+    private final Thread thread = DaemonThreads.inheriting("backstop-journal", this::run);
+    private final Semaphore wakeUp = new Semaphore(0);
+    private final AtomicReference<CountDownLatch> nextPass = new AtomicReference<>(new CountDownLatch(1));
+    /** Those of the present outage, without their numbers, which can be durations or connection ids. */
+    private final Set<String> loggedReasons = new HashSet<>();
+
+    private volatile boolean stopping;
+    private volatile String failure = "";
+    private volatile Instant busySince = Instant.MAX;
+    private Instant nextCheck = Instant.MIN;
+    private boolean announced;
+
+    JournalWriter(JournalDatabase database, Backlog backlog, JournalSettings settings, Clock clock) {
+        this.database = database;
+        this.backlog = backlog;
+        this.clock = clock;
+        inserts = new EntryInserts(settings.server());
+        retention = new Retention(database, settings, clock);
+    }
+
+    void start() {
+        thread.start();
+    }
+
+    /** Returns why entries are not being written, or an empty string. */
+    String problem() {
+        return failure.isEmpty() && busySince.isBefore(clock.instant().minus(SLOW))
+                ? "The journal is slow: " + database.name() + " has not answered for over " + SLOW.toSeconds() + " s"
+                : failure;
+    }
+
+    /** Returns whether everything offered before the call was written in time. */
+    boolean flush(Duration timeout) {
+        CountDownLatch pass = nextPass.get();
+        wakeUp.release();
+        try {
+            return !stopping && pass.await(timeout.toMillis(), TimeUnit.MILLISECONDS) && failure.isEmpty();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return false;
+        }
+    }
+
+    /** Writes what it can in the time, and spools the rest. */
+    void stop(Duration timeout) {
+        stopping = true;
+        wakeUp.release();
+        try {
+            thread.join(timeout.toMillis());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        backlog.close();
+    }
+
+    private void run() {
+        try {
+            FullHeap.retrying(this::writeUntilStopped).run();
+        } finally {
+            failure = STOPPED;
+            Thread.interrupted(); // or H2 could not close its file
+            database.close(new SQLException("it has been stopped"));
+        }
+    }
+
+    private void writeUntilStopped() {
+        try {
+            while (!stopping) {
+                pass();
+                if (failure.isEmpty() && retention.step()) {
+                    continue;
+                }
+                Duration pause = failure.isEmpty() ? INTERVAL : RETRY_INTERVAL;
+                if (wakeUp.tryAcquire(pause.toMillis(), TimeUnit.MILLISECONDS)) {
+                    wakeUp.drainPermits();
+                }
+            }
+            pass();
+        } catch (InterruptedException e) {
+            // The server is ending its threads.
+        }
+    }
+
+    private void pass() {
+        CountDownLatch pass = nextPass.getAndSet(new CountDownLatch(1));
+        try {
+            busySince = clock.instant();
+            if (!failure.isEmpty() || !busySince.isBefore(nextCheck)) {
+                database.open();
+                nextCheck = busySince.plus(CHECK_INTERVAL);
+                writeBacklog();
+                backlog.reportDrops();
+            }
+            writeBacklog();
+            if (!announced) {
+                JournalMessage.AVAILABLE.log(database.name());
+            }
+            announced = true;
+            failure = "";
+            loggedReasons.clear();
+        } catch (SQLException | RuntimeException | Error e) {
+            if (e instanceof OutOfMemoryError) {
+                failure = NO_MEMORY;
+            }
+            String reason = new JournalUnavailableException(e).getMessage();
+            if (loggedReasons.size() < MOST_LOGGED_REASONS && loggedReasons.add(reason.replaceAll("\\d", ""))) {
+                JournalMessage.UNAVAILABLE.log(reason);
+            }
+            announced = false;
+            failure = reason;
+            retention.step(); // a full database may need the room
+        } finally {
+            busySince = Instant.MAX;
+            pass.countDown();
+        }
+    }
+
+    /** Stops after what waited at its start, or a flood of failures would keep retention from ever running. */
+    private void writeBacklog() throws SQLException {
+        int left = backlog.size();
+        while (left > 0) {
+            Backlog.Batch batch = backlog.next();
+            if (batch.entries().isEmpty()) {
+                return;
+            }
+            busySince = clock.instant();
+            retention.written(database.write(connection -> inserts.insert(connection, batch)));
+            backlog.written();
+            left -= batch.entries().size();
+        }
+    }
+}

@@ -1,0 +1,302 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.fleet.member;
+
+import io.github.backstop.fleet.ports.PortStory;
+import io.github.backstop.port.failure.CauseLine;
+import io.github.backstop.port.status.Condition;
+import io.github.backstop.port.status.Fault;
+import io.github.backstop.port.status.PortStatus;
+import io.github.backstop.port.status.PortStatus.Stopper;
+import io.github.backstop.port.status.PortStatus.Wait;
+import io.github.backstop.port.status.Quantities;
+import io.github.backstop.port.status.Reason;
+import io.github.backstop.port.status.StatusDetails;
+import io.github.backstop.port.status.StatusDetails.Trait;
+import io.github.backstop.port.status.StopWording;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Makes the {@link Diagnosis} of a port from its status. No view has wordings of its own. */
+public final class Diagnoses {
+
+    private static final String LOOK_IN_MQ = "run backstop doctor with the port's connection settings, and look in "
+            + "the queue manager's error log";
+    private static final String WITHOUT_SERVER = "persistent messages stay on their queues unless they expire";
+    private static final Advice REMOVE_CAUSE = new Advice("remove-cause", "remove the cause");
+
+    private final PortStatus status;
+    private final StatusDetails details;
+    private final String reason;
+    private final String stall;
+    private final PortFigures figures;
+    private final boolean onSomeServers;
+
+    private Diagnoses(PortCondition condition, String reason, String stall, PortFigures figures) {
+        this(condition, reason, stall, figures, false);
+    }
+
+    private Diagnoses(PortCondition condition, String reason, String stall, PortFigures figures,
+            boolean onSomeServers) {
+        status = condition.status();
+        details = condition.details();
+        this.reason = reason;
+        this.stall = stall;
+        this.figures = figures;
+        this.onSomeServers = onSomeServers;
+    }
+
+    /** Returns all that holds for the port, the most urgent first. A healthy port has none. */
+    public static List<Diagnosis> of(FleetPort port) {
+        List<Diagnosis> all = new ArrayList<>();
+        Condition worst = port.worst().condition().kind();
+        if (!worst.isHealthy()) {
+            all.add(of(port, port.worst()));
+        }
+        if (worst != Condition.FAILING && port.figures().failing().count() > 0) {
+            all.add(ofFailing(port));
+        }
+        all.addAll(GoneServers.diagnoses(port.gone()));
+        return all;
+    }
+
+    public static Diagnosis of(FleetPort port, FleetPort.Share share) {
+        return new Diagnoses(share.condition(), share.reason(), port.stall(), port.figures(),
+                share.servers() < port.servers()).make();
+    }
+
+    public static Diagnosis of(ServerPort port) {
+        return new Diagnoses(port.condition(), port.reason(), port.stall(), port.figures()).make();
+    }
+
+    public static Diagnosis ofFailing(FleetPort port) {
+        return new Diagnoses(port.failing().condition(), "", "", port.figures()).failures().failing();
+    }
+
+    /** An operator has dealt with the message that stopped the port. */
+    public static Diagnosis readyToStart() {
+        return new Diagnosis("ready to start", "messages wait on the queue",
+                new Advice("start", "start the port"), "");
+    }
+
+    private Diagnosis make() {
+        if (status.awaits(Wait.RECOVERY) && (status.isStarted() || status.awaits(Wait.DELIVERIES))) {
+            return awaitingRecovery();
+        } else if (details.fault().isKnown()) {
+            return disconnected();
+        }
+        return switch (status.condition()) {
+            case MISSING -> missing();
+            case REFUSED -> new Diagnosis("its bean was refused", WITHOUT_SERVER,
+                    new Advice("redeploy", "correct the cause, and deploy the bean again"), cause());
+            case STALLED -> stalled();
+            case STOPPED -> stopped();
+            case HALF_OPEN -> new Diagnosis("trying one message after a stop",
+                    outlook("the port starts if that message succeeds, and stops again if it fails"),
+                    new Advice("wait", "wait for the result"), "");
+            case PAUSED -> failures().paused();
+            case RECOVERING -> status.awaits(Wait.OUTAGE_CHECK) ? failures().checking() : disconnected();
+            case RETRYING -> failures().retrying();
+            case STARTING -> say("starting", "the port delivers once it has connected",
+                    new Advice("check-network", "if this lasts, check the queue manager and the network"));
+            case STOPPING -> stopping();
+            case PROBLEM -> new Diagnosis("started, but with a problem", "the port delivers what it can",
+                    details.has(Trait.HUNG_DELIVERY) ? endHang() : REMOVE_CAUSE, ownReason());
+            case FAILING -> failures().failing();
+            case NOT_FLOWING, STARTED, STANDBY -> notFlowing();
+        };
+    }
+
+    /** Other views have the wait's remedy in the cause, which a notification leaves out. */
+    private Diagnosis awaitingRecovery() {
+        Diagnosis diagnosis = new Diagnosis("waiting for transaction recovery",
+                outlook("the server can hold up deliveries until its recovery ends"),
+                new Advice("await-recovery", "move no message; if the wait lasts, follow the remedy that backstop "
+                        + "check gives on that server"), ownReason());
+        String remedy = details.fault().remedy();
+        if (remedy.isEmpty() || !status.isStarted()) {
+            return diagnosis;
+        }
+        return diagnosis.inBrief(diagnosis.problem(), Diagnosis.safety(details), "move no message", remedy);
+    }
+
+    private Diagnosis missing() {
+        String problem = "no server runs this port";
+        Advice advice = new Advice("run-port", "start its server, or resume a paused one (Liberty: server resume; "
+                + "WildFly: :resume), or look in the log for why its bean was not deployed; if it was removed on "
+                + "purpose, retire it on its page or with backstop retire PORT");
+        return new Diagnosis(problem, WITHOUT_SERVER, advice, cause()).inBrief(problem, WITHOUT_SERVER,
+                "start or resume its server, or look in that server's log for why its bean was not deployed",
+                "if the port was removed on purpose, retire it in the Backstop console");
+    }
+
+    private FailureDiagnoses failures() {
+        return new FailureDiagnoses(details, figures.failing(), cause());
+    }
+
+    private Diagnosis stopping() {
+        long drain = details.limits().drainSeconds();
+        return say(stall.isEmpty() ? "stopping" : stall, "the port stops when its deliveries have ended, or after "
+                + (drain < 0 ? "drainTimeout" : Quantities.time(drain)),
+                stall.isEmpty() ? new Advice("wait", "wait for the stop") : endHang());
+    }
+
+    /** Payara rolls back only when the bean returns, and until then nobody can move the message. */
+    private Advice endHang() {
+        return new Advice("find-hang", "find out with a thread dump what the bean waits for, and release that or "
+                + "restart the server" + (!details.has(Trait.HUNG_ROLLED_BACK) ? "" : "; as the server has rolled a "
+                        + "delivery back, you can also move its message, then stop and start the port"));
+    }
+
+    private Diagnosis disconnected() {
+        Fault fault = details.fault();
+        String problem = fault.isKnown() ? fault.problem() : "cannot read its queue";
+        Advice remedy = Advice.of(fault, fault.isKnown() ? LOOK_IN_MQ : "look for the cause in the server's log");
+        String cause = fault.remedy().isEmpty() ? ownReason() : "";
+        if (status.awaits(Wait.START)) {
+            return new Diagnosis(problem, whileClosed("the port has given up and is stopped"),
+                    remedy.thenStart(), cause);
+        }
+        boolean limited = status.awaits(Wait.CONNECTION) && !details.has(Trait.UNLIMITED_RECONNECTION);
+        long reconnects = details.limits().reconnects();
+        String attempts = reconnects < 0 ? "recoveryRetries" : Quantities.of(String.valueOf(reconnects), "attempts");
+        String next = limited ? "the port tries again, and stops after " + attempts : FailureDiagnoses.KEEPS_TRYING;
+        return new Diagnosis(problem, whileClosed(next), remedy, cause);
+    }
+
+    private Diagnosis stalled() {
+        if (status.awaits(Wait.BROKER)) {
+            return new Diagnosis("cannot reach its broker",
+                    whileClosed("the wrapped adapter reconnects once the broker answers"),
+                    new Advice("check-broker", "check the broker and the network"), ownReason());
+        }
+        return details.has(Trait.HUNG_DELIVERY) ? notFlowing() : new Diagnosis("cannot deliver to its bean",
+                outlook(FailureDiagnoses.KEEPS_TRYING),
+                new Advice("check-bean", "look in the server's log for why the bean cannot be called"), ownReason());
+    }
+
+    private Diagnosis notFlowing() {
+        String problem = stall.isEmpty() ? "messages do not flow" : stall;
+        if (figures.activeSessions() > 0) {
+            return new Diagnosis(problem, outlook("the port cannot interrupt calls of the bean that have not finished"),
+                    endHang(), ownReason()).withDetail("skipping or deleting a message will not end them");
+        }
+        return new Diagnosis(problem, outlook("the port is started, but processes none of them"),
+                new Advice("find-holder", "look for failed deliveries, and for a consumer or an open transaction that "
+                        + "holds the messages"), ownReason());
+    }
+
+    private Diagnosis stopped() {
+        Stopper by = status.stoppedBy();
+        boolean restarts = status.awaits(Wait.RESTART);
+        Fault failure = isRefusalFromElsewhere() ? details.refusedMove() : details.failure();
+        String problem = stopper() + (failure.isKnown() ? "; " + failure.problem() : "")
+                + (by.isWanted() && !stall.isEmpty() ? "; " + stall : "");
+        String idle = "the port delivers nothing " + (onSomeServers ? "where it is stopped" : "until it is started");
+        String outlook = restarts ? FailureDiagnoses.KEEPS_TRYING
+                : idle + (isAtMessage() ? ", and stops again if the same message fails again" : "");
+        Advice action = by.isWanted() ? new Advice("start", "start the port when it should run")
+                : restarts ? repair() : repair().thenStart();
+        return new Diagnosis(problem, whileClosed(outlook),
+                details.fault().remedy().isEmpty() ? action : Advice.given(details.fault().remedy()), cause());
+    }
+
+    private String stopper() {
+        Stopper by = status.stoppedBy();
+        long deliveries = details.limits().deliveries();
+        if (by == Stopper.POISON && deliveries > 0) {
+            return "stopped by a message at the limit of " + deliveries
+                    + (deliveries == 1 ? " failed delivery" : " failed deliveries");
+        } else if (cannotRecover()) {
+            return "stopped, as its server cannot recover after a crash";
+        }
+        return PortStory.stoppedBy(by == Stopper.NOBODY ? Stopper.UNKNOWN : by);
+    }
+
+    private boolean cannotRecover() {
+        return status.stoppedBy() == Stopper.CONFIGURATION && StopWording.cannotRecover(reason);
+    }
+
+    private Advice repair() {
+        Fault failure = details.failure();
+        String target = details.limits().moveQueue().isEmpty() ? "" : " to " + details.limits().moveQueue();
+        if (cannotRecover()) {
+            return new Advice("fix-recovery", "apply every fix that backstop check gives for that server's recovery, "
+                    + "and restart the server if a fix says so");
+        } else if (failure.isKnown() && hasException()) {
+            Advice remedy = Advice.of(failure, FailureDiagnoses.LOOK_UP);
+            return isAtMessage() ? remedy.and("move", "move the message" + target + " only if it can never succeed")
+                    : remedy;
+        } else if (!failure.remedy().isEmpty()
+                || (failure.isKnown() && status.stoppedBy() == Stopper.CONSUMER_FAILED)) {
+            return Advice.of(failure, LOOK_IN_MQ);
+        }
+        return switch (status.stoppedBy()) {
+            case SEQUENTIAL_FAILURES -> new Advice("fix-all", "fix what makes every message fail");
+            case NO_PLACE_FOR_MESSAGE -> makeRoom();
+            case RECOVERY_EXHAUSTED, CONSUMER_FAILED -> REMOVE_CAUSE;
+            case MEMBER -> new Advice("fix-member", "fix the cause on the server that stopped first");
+            case CONFIGURATION -> new Advice("correct-setting", "correct the setting");
+            case CLOSED, ADAPTER_STOPPED -> new Advice("start-application", "start its application");
+            default -> !isAtMessage() ? new Advice("fix", "fix the cause") : new Advice("fix-or-move",
+                    "fix the cause, or move the message" + target + ", or skip or delete it");
+        };
+    }
+
+    private Advice makeRoom() {
+        if (isRefusalFromElsewhere()) {
+            return new Advice("make-room", details.refusedMove().remedy());
+        }
+        String queue = details.limits().moveQueue();
+        return new Advice("make-room", "check that " + (queue.isEmpty() ? "the backout or dead-letter queue" : queue)
+                + " exists, has room for the message, and allows the port's user to put it");
+    }
+
+    /** Another server has tried the move, or the adapter is of 0.10.0 and gives the refusal only beside the stop. */
+    private boolean isRefusalFromElsewhere() {
+        return status.stoppedBy() == Stopper.NO_PLACE_FOR_MESSAGE && details.failure().remedy().isEmpty()
+                && details.refusedMove().isKnown();
+    }
+
+    private boolean isAtMessage() {
+        return status.stoppedBy() == Stopper.POISON && !details.has(Trait.NON_DURABLE);
+    }
+
+    private List<String> outlook(String next) {
+        return List.of(Diagnosis.safety(details), next);
+    }
+
+    /** The outlook of a port that has no consumer. */
+    private List<String> whileClosed(String next) {
+        if (details.has(Trait.NON_DURABLE)) {
+            return List.of(next + "; publications are lost meanwhile, as are those that failed or waited, because the "
+                    + "subscription is not durable");
+        }
+        return outlook(next);
+    }
+
+    private Diagnosis say(String problem, String next, Advice action) {
+        return new Diagnosis(problem, outlook(next), action, cause());
+    }
+
+    private String cause() {
+        if (hasException()) {
+            return CauseLine.of(status.cause());
+        }
+        // After a restart, only the saved reason has the exception.
+        return status.stoppedBy() == Stopper.POISON ? CauseLine.of(reason) : ownReason();
+    }
+
+    private boolean hasException() {
+        return !status.cause().isEmpty() && !status.awaits(Wait.CONNECTION)
+                && status.stoppedBy() != Stopper.RECOVERY_EXHAUSTED;
+    }
+
+    private String ownReason() {
+        if (!hasException() && !status.cause().isEmpty() && !details.outline().isEmpty()) {
+            // The reason has only the outline of a connection's failure.
+            return Reason.parse(reason.replace(details.outline(), status.cause())).line();
+        }
+        return Reason.parse(hasException() ? reason.replace(status.cause(), CauseLine.of(status.cause())) : reason)
+                .line();
+    }
+}

@@ -1,0 +1,19 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.fleet.member;
+
+import io.github.backstop.common.log.LogMessage;
+
+/** What the fleet logs. */
+final class FleetMessage {
+    static final LogMessage CUT_OFF = LogMessage.ofConsole("BSTP2610W",
+            "console: this server cannot report to the others, and receives none of their commands: %s");
+    static final LogMessage JOINED = LogMessage.ofConsole("BSTP2611I",
+            "console: this server reports to the others as %s");
+    static final LogMessage NOT_REGISTERED = LogMessage.ofConsole("BSTP2612W",
+            "console: ports cannot ask for fleet-wide stops before they start: %s");
+    static final LogMessage QUEUES_NOT_REPORTED = LogMessage.ofConsole("BSTP2615W",
+            "console: this server cannot tell the others about the queues of its ports: %s");
+
+    private FleetMessage() {
+    }
+}

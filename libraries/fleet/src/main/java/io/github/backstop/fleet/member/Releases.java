@@ -1,0 +1,92 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.fleet.member;
+
+import io.github.backstop.fleet.ports.PortCall;
+import io.github.backstop.port.management.ExplanationRegistration;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import javax.management.JMException;
+import javax.management.MBeanServer;
+import javax.management.ObjectName;
+
+/**
+ * What a server runs. Different adapters on one server are separated by commas.
+ *
+ * @param client the version of IBM's client
+ */
+public record Releases(String adapter, String console, String client) {
+
+    public static final String NONE = "none";
+    public static final String UNKNOWN = "unknown";
+    /** Oldest first. As text, 0.10.0 would come before 0.9.0. */
+    public static final Comparator<String> ORDER =
+            Comparator.comparing(Releases::numbers, Arrays::compare).thenComparing(Comparator.naturalOrder());
+    private static final Pattern NUMBER = Pattern.compile("\\d{1,9}");
+    /** Earlier releases do not tell their version. */
+    private static final String EARLIER = "before 0.6.0";
+    private static final String SEPARATOR = ", ";
+
+    /** An earlier console leaves its columns empty, whichever adapter runs beside it. */
+    static Releases stored(String adapter, String console, String client) {
+        return console.isEmpty() ? new Releases(UNKNOWN, EARLIER, UNKNOWN) : new Releases(adapter, console, client);
+    }
+
+    static Releases running(MBeanServer jmx, String console) {
+        Set<String> adapters = new TreeSet<>(ORDER);
+        Set<String> clients = new TreeSet<>(ORDER);
+        try {
+            for (ObjectName name : jmx.queryNames(new ObjectName("io.github.backstop:type=Release,*"), null)) {
+                adapters.add((String) jmx.getAttribute(name, "Adapter"));
+                clients.add((String) jmx.getAttribute(name, "Client"));
+            }
+            // Adapters of all releases register the explanation, but only one of them at a time.
+            if (adapters.isEmpty() ? jmx.isRegistered(new ObjectName(ExplanationRegistration.NAME))
+                    : hasEarlierPort(jmx)) {
+                adapters.add(EARLIER);
+                clients.add(UNKNOWN);
+            }
+        } catch (JMException undeployedMeanwhile) {
+            return new Releases(UNKNOWN, console, UNKNOWN);
+        }
+        return new Releases(joined(adapters), console, joined(clients));
+    }
+
+    /** Finds the adapter in an EAR that was left out of an upgrade. */
+    private static boolean hasEarlierPort(MBeanServer jmx) throws JMException {
+        for (ObjectName port : jmx.queryNames(PortCall.anyOf("Check"), null)) {
+            if (Stream.of(jmx.getMBeanInfo(port).getOperations()).noneMatch(one -> one.getName().equals("nodeId"))) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private static int[] numbers(String version) {
+        return NUMBER.matcher(version).results().mapToInt(number -> Integer.parseInt(number.group())).toArray();
+    }
+
+    private static String joined(Set<String> versions) {
+        return versions.isEmpty() ? NONE : String.join(SEPARATOR, versions);
+    }
+
+    /** Returns the known releases of its adapters and its console. */
+    public Stream<String> ofBackstop() {
+        return known(adapter + SEPARATOR + console);
+    }
+
+    public Stream<String> ofClient() {
+        return known(client);
+    }
+
+    private static Stream<String> known(String versions) {
+        return Stream.of(versions.split(SEPARATOR)).filter(one -> !one.equals(NONE) && !one.equals(UNKNOWN));
+    }
+
+    public String text() {
+        return "adapter " + adapter + "; console " + console + "; IBM's client " + client;
+    }
+}

@@ -1,0 +1,31 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.fleet.ports;
+
+import java.util.Set;
+import javax.management.JMException;
+import javax.management.MBeanServer;
+import javax.management.ObjectName;
+import javax.management.RuntimeMBeanException;
+
+/** Asks ports for current queue depths on behalf of a page, which must not hang on a silent network. */
+final class DepthRefresh {
+
+    static final long MAX_AGE_MILLIS = 2000;
+    static final long WAIT_MILLIS = 1500;
+
+    private DepthRefresh() { }
+
+    /** A port counts the wait from the start of its poll, so starting all polls first bounds the total. */
+    static void run(MBeanServer server, Set<ObjectName> ports) {
+        ports.forEach(port -> refresh(server, port, MAX_AGE_MILLIS, 0));
+        ports.forEach(port -> refresh(server, port, Long.MAX_VALUE, WAIT_MILLIS));
+    }
+
+    static void refresh(MBeanServer server, ObjectName port, long maxAge, long wait) {
+        try {
+            server.invoke(port, "refreshWatchedQueues", new Object[] {maxAge, wait}, new String[] {"long", "long"});
+        } catch (JMException | RuntimeMBeanException withoutAdapterOrOlder) {
+            // the depths of its last scheduled poll will do
+        }
+    }
+}

@@ -1,0 +1,7 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.fleet.ports;
+
+/** Who moves a port's messages that fail too often, and what was moved. Texts are never null. */
+public record MoverView(String engine, String engineReason, String consumer, long moved, String lastMovedMessageId,
+        String lastMove) {
+}

@@ -1,0 +1,172 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.fleet.ports;
+
+import io.github.backstop.fleet.text.ShortText;
+import io.github.backstop.port.status.Condition;
+import io.github.backstop.port.status.FailingMessages;
+import io.github.backstop.port.status.Fault;
+import io.github.backstop.port.status.PortStatus;
+import io.github.backstop.port.status.PortStatus.State;
+import io.github.backstop.port.status.StatusDetails;
+import io.github.backstop.port.status.StatusDetails.Trait;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import javax.management.Attribute;
+import javax.management.AttributeList;
+import javax.management.openmbean.CompositeData;
+import javax.management.openmbean.TabularData;
+
+/** A port's attributes as JMX hands them over; a port of another release may lack some, and the rest is still shown. */
+final class PortAttributes {
+
+    static final String[] NAMES = {"Status", "Condition", "FailingCount", "FirstMove", "FailingCause",
+        "LongestDeliverySeconds", "Name", "State", "StateSince", "StoppedBy", "Reason", "Advice", "Application",
+        "Destination", "Delivered", "Committed", "RolledBack", "MaximumRetries", "MaximumSessions", "ActiveSessions",
+        "LastFailedMessageId", "LastFailedDeliveryCount", "LastFailure", "LastFailureTime", "Engine",
+        "EngineReason", "Consumer", "Moved", "LastMovedMessageId", "LastMove", "Settings",
+        "Stops", "Dispositions", "QueueDepths", "WatchedQueues", "Cluster", "Problem", "Stalled", "StalledBy",
+        "Starting", "Paused", "PausedSince", "PauseCause", "NextAttempt", "Outages", "FailuresByCause",
+        "ProcessingTimes", "ProcessingMicros", "WaitingCauses", "Standby", "AttemptProblem",
+        "Subscription", "UnknownDepths"};
+    /** Only pages and metrics show these, or they stand in for what an earlier adapter lacks. */
+    private static final Set<String> NOT_PERIODIC = Set.of("Settings", "Stops", "Dispositions", "FailuresByCause",
+            "ProcessingTimes", "QueueDepths", "Condition", "FailingCause", "StalledBy");
+    static final String[] PERIODIC = Stream.of(NAMES).filter(name -> !NOT_PERIODIC.contains(name))
+            .toArray(String[]::new);
+    static final String[] OTHERS = NOT_PERIODIC.toArray(String[]::new);
+    private static final String ORDER_KEY = "keepOrder";
+
+    private final Map<String, Object> values = new HashMap<>();
+
+    PortAttributes(AttributeList attributes) {
+        add(attributes);
+    }
+
+    /** Returns whether the periodic work needs the {@link #OTHERS} too, as for an adapter up to 0.10.0. */
+    boolean needsOthers() {
+        return !(values.get("Status") instanceof TabularData status && status.containsKey(new Object[] {ORDER_KEY}));
+    }
+
+    void add(AttributeList attributes) {
+        for (Attribute attribute : attributes.asList()) {
+            values.put(attribute.getName(), attribute.getValue());
+        }
+    }
+
+    PortView view() {
+        Map<String, String> fields = texts("Status");
+        PortStatus status = status(fields);
+        Map<String, String> settings = texts("Settings");
+        return new PortView(whole("Name"), status, details(status, fields, settings), text("StateSince"),
+                fields.getOrDefault(PortStatus.PLAIN_REASON, text("Reason")), text("Advice"),
+                text("Application"), text("Destination"),
+                number("Delivered"), number("Committed"),
+                number("RolledBack"), number("MaximumRetries"), number("MaximumSessions"), number("ActiveSessions"),
+                text("LastFailedMessageId"), number("LastFailedDeliveryCount"), text("LastFailure"),
+                text("LastFailureTime"), new MoverView(text("Engine"), text("EngineReason"), text("Consumer"),
+                number("Moved"), text("LastMovedMessageId"), text("LastMove")), text("Cluster"), settings,
+                text("Problem"), flag("Stalled"), flag("Standby"), flag("Starting"),
+                new PauseView(flag("Paused"), text("PausedSince"), text("PauseCause"), text("NextAttempt"),
+                        number("Outages"), text("AttemptProblem")),
+                new DeliveryFigures(counts("FailuresByCause"), counts("ProcessingTimes"), number("ProcessingMicros")),
+                WaitingCounts.of(counts("WaitingCauses")),
+                FailingMessages.of(number("FailingCount"), text("FirstMove")),
+                Duration.ofSeconds(number("LongestDeliverySeconds")), text("Subscription"), text("UnknownDepths"));
+    }
+
+    private PortStatus status() {
+        return status(texts("Status"));
+    }
+
+    private PortStatus status(Map<String, String> fields) {
+        return fields.isEmpty() ? EarlierWording.status(this) : PortStatus.read(fields);
+    }
+
+    /** Adds what other attributes say, which earlier adapters have too. */
+    private StatusDetails details(PortStatus status, Map<String, String> fields, Map<String, String> settings) {
+        StatusDetails given = StatusDetails.read(fields);
+        Set<Trait> traits = new HashSet<>(given.traits());
+        if (text("Subscription").equals("NON_DURABLE")) {
+            traits.add(Trait.NON_DURABLE);
+        }
+        String keepOrder = fields.getOrDefault(ORDER_KEY, settings.get(ORDER_KEY));
+        if (status.condition() == Condition.RETRYING || "true".equals(keepOrder)) {
+            traits.add(Trait.ORDERED);
+        }
+        boolean advises = !status.isStarted() && !text("Advice").isEmpty();
+        return new StatusDetails(traits, advises ? new Fault("", text("Advice")) : given.fault(), given.failure(),
+                given.refusedMove(),
+                given.has(Trait.NO_BACKOUT_QUEUE) ? given.limits().movingTo(deadLetterQueue()) : given.limits(),
+                given.exception(), given.outline());
+    }
+
+    private String deadLetterQueue() {
+        return queues().stream().filter(queue -> queue.place().equals("DEAD_LETTER")).map(QueueSignal::queue)
+                .findFirst().orElse("");
+    }
+
+    WaitingList waitingList() {
+        WaitingCounts byClass = WaitingCounts.of(counts("WaitingCauses"));
+        return new WaitingList(byClass,
+                values.get("WaitingMessages") instanceof CompositeData[] rows
+                        ? Stream.of(rows).map(WaitingMessage::of).toList() : List.of(),
+                Set.of(State.STOPPING, State.STOPPED).contains(status().state()),
+                status().condition() == Condition.PAUSED,
+                values.get("WaitingGroups") instanceof CompositeData[] groups
+                        ? Stream.of(groups).map(WaitingGroup::of).toList()
+                        : WaitingGroup.byClass(byClass, counts("WaitingMoves")));
+    }
+
+    String text(String name) {
+        return ShortText.cut(whole(name));
+    }
+
+    // a port is found again by its name
+    private String whole(String name) {
+        Object value = values.get(name);
+        return value == null ? "" : value.toString();
+    }
+
+    boolean flag(String name) {
+        return Boolean.TRUE.equals(values.get(name));
+    }
+
+    private long number(String name) {
+        return values.get(name) instanceof Number number ? number.longValue() : 0;
+    }
+
+    /** Empty for a port that does not watch them. */
+    List<QueueSignal> queues() {
+        return values.getOrDefault("WatchedQueues", values.get("QueueDepths")) instanceof CompositeData[] queues
+                ? Stream.of(queues).map(QueueSignal::of).toList() : List.of();
+    }
+
+    /** Empty for a port that does not count them. */
+    Map<String, Long> counts(String name) {
+        Map<String, Long> counts = new TreeMap<>();
+        if (values.get(name) instanceof TabularData rows) {
+            for (Object row : rows.values()) {
+                CompositeData entry = (CompositeData) row;
+                counts.put(String.valueOf(entry.get("key")), ((Number) entry.get("value")).longValue());
+            }
+        }
+        return counts;
+    }
+
+    private Map<String, String> texts(String name) {
+        Map<String, String> texts = new TreeMap<>();
+        if (values.get(name) instanceof TabularData rows) {
+            for (Object row : rows.values()) {
+                CompositeData entry = (CompositeData) row;
+                texts.put(String.valueOf(entry.get("key")), ShortText.cut(String.valueOf(entry.get("value"))));
+            }
+        }
+        return texts;
+    }
+}

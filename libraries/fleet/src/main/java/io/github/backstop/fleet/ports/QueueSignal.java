@@ -1,0 +1,66 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.fleet.ports;
+
+import io.github.backstop.port.status.QueueFill;
+import java.time.Instant;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+import javax.management.openmbean.CompositeData;
+
+/**
+ * One of a port's queues at its last poll.
+ *
+ * @param place          INPUT, BACKOUT or DEAD_LETTER
+ * @param baseQueue      the queue behind an alias, otherwise the queue itself
+ * @param queueManager   empty behind a wrapped adapter
+ * @param queueManagerId tells queue managers of the same name apart; empty if the adapter is too old to report it
+ * @param depth          includes the messages of other ports and programs
+ * @param capped         whether counting stopped at a limit, so that the queue may hold more
+ * @param oldest         null if the queue is empty or cannot be browsed
+ * @param sampledAt      null if the adapter is too old to report it
+ * @param capacity       its MAXDEPTH; -1 if that is unknown
+ * @param firstExpiry    the earliest among its first messages
+ */
+public record QueueSignal(String place, String queue, String baseQueue, String queueManager, String queueManagerId,
+                          long depth, boolean capped, Instant oldest, Instant sampledAt, long capacity,
+                          Optional<Instant> firstExpiry) {
+
+    static QueueSignal of(CompositeData data) {
+        return new QueueSignal(text(data, "place"), text(data, "queue"),
+                text(data, data.containsKey("baseQueue") ? "baseQueue" : "queue"), text(data, "queueManager"),
+                text(data, "queueManagerId"), (Long) data.get("depth"), Boolean.parseBoolean(text(data, "capped")),
+                time(text(data, "oldestPutTime")), time(text(data, "sampledAt")),
+                data.containsKey("capacity") ? (Long) data.get("capacity") : -1,
+                Optional.ofNullable(time(text(data, "firstExpiry"))));
+    }
+
+    public QueueFill fill() {
+        return new QueueFill(depth, capacity);
+    }
+
+    /** Returns its name and that of its queue manager. */
+    public String label() {
+        return label(baseQueue, queueManager);
+    }
+
+    public static String label(String queue, String queueManager) {
+        return queue + (queueManager.isEmpty() ? "" : " on " + queueManager);
+    }
+
+    QueueSignal plus(QueueSignal other) {
+        Instant older = oldest == null || (other.oldest != null && other.oldest.isBefore(oldest))
+                ? other.oldest : oldest;
+        return new QueueSignal(place, queue, baseQueue, "", "", depth + other.depth, capped || other.capped, older,
+                sampledAt, capacity < 0 || other.capacity < 0 ? -1 : capacity + other.capacity,
+                Stream.concat(firstExpiry.stream(), other.firstExpiry.stream()).min(Instant::compareTo));
+    }
+
+    private static String text(CompositeData data, String key) {
+        return data.containsKey(key) ? Objects.toString(data.get(key), "") : "";
+    }
+
+    private static Instant time(String text) {
+        return text.isEmpty() ? null : Instant.parse(text);
+    }
+}

@@ -1,0 +1,169 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.fleet.queues;
+
+import io.github.backstop.fleet.ports.MemberView;
+import io.github.backstop.fleet.ports.OtherPorts;
+import io.github.backstop.fleet.ports.PortCall;
+import io.github.backstop.fleet.ports.PortRefusedException;
+import io.github.backstop.port.status.SubscriptionQueues;
+import java.io.IOException;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NoSuchElementException;
+import javax.management.InstanceNotFoundException;
+import javax.management.JMException;
+import javax.management.MBeanServer;
+import javax.management.MBeanServerInvocationHandler;
+import javax.management.ObjectName;
+
+/** Finds this server's ports in JMX, and opens sessions through them. */
+public final class PortDirectory {
+    private static final String PORT = "ListenerPort";
+    private static final String ACCESS = "QueueAccess";
+    private static final String MEMBERS = "Members";
+
+    private final MBeanServer server;
+    private final OtherPorts others;
+    private final BorrowedPorts borrowed;
+
+    /** What is called of the adapter's interface of the same name. */
+    public interface MembersMXBean {
+        void refresh();
+    }
+
+    public PortDirectory(MBeanServer server) {
+        this(server, new OtherPorts() { });
+    }
+
+    /** @param server reaches the ports of other servers by their exact names */
+    public PortDirectory(MBeanServer server, OtherPorts others) {
+        this.server = server;
+        this.others = others;
+        borrowed = new BorrowedPorts(this, others);
+    }
+
+    public MBeanServer server() {
+        return server;
+    }
+
+    public BorrowedPorts borrowed() {
+        return borrowed;
+    }
+
+    boolean isOwn(String port) {
+        return !server.queryNames(objectName(PORT, port), null).isEmpty();
+    }
+
+    /** Returns whether this server has the port, or another one that answers, or a port can stand in for it. */
+    public boolean isReachable(String port) {
+        try {
+            return server.isRegistered(objectName(PORT, port)) || others.standIns().containsKey(port);
+        } catch (PortRefusedException silent) {
+            return false;
+        }
+    }
+
+    public List<String> names() {
+        return server.queryNames(PortCall.anyOf(PORT), null).stream()
+                .map(name -> ObjectName.unquote(name.getKeyProperty("name"))).sorted().toList();
+    }
+
+    public void requirePort(String port) {
+        if (!server.isRegistered(objectName(PORT, port))) {
+            throw new NoSuchElementException("This server has no port " + port + ".");
+        }
+    }
+
+    public PortRoute route(String port) {
+        if (server.isRegistered(objectName(ACCESS, port))) {
+            QueueAccessMXBean access = proxy(ACCESS, port, QueueAccessMXBean.class);
+            String queue = access.getInputQueue();
+            SubscriptionQueues subscription = queue.isEmpty() ? subscription(port, access) : SubscriptionQueues.NONE;
+            return new PortRoute(port, false, access.getConnection(), queue.isEmpty() ? subscription.queue() : queue,
+                    access.getBackoutRequeueQueue(), "", "", port, subscription);
+        }
+        OtherPorts.StandIn standIn = isOwn(port) ? null : others.standIns().get(port);
+        if (standIn != null) {
+            return new PortRoute(port, false, proxy(ACCESS, standIn.port(), QueueAccessMXBean.class).getConnection(),
+                    standIn.input(), standIn.backout(), "", "", standIn.port(), standIn.subscription());
+        }
+        if (server.isRegistered(objectName("DeadLetterQueue", port))) {
+            throw new PortRefusedException("its adapter is older than the console; deploy both from one release");
+        }
+        Map<String, String> settings = new HashMap<>();
+        port(port).getSettingsInForce().forEach(setting -> settings.put(setting.name(), setting.value().strip()));
+        return new PortRoute(port, true, settings.getOrDefault("requeueConnectionFactory", ""),
+                port(port).getDestination(), settings.getOrDefault("backoutRequeueQueue", ""),
+                settings.getOrDefault("deadLetterQueue", ""), "", port, SubscriptionQueues.NONE);
+    }
+
+    private SubscriptionQueues subscription(String port, QueueAccessMXBean access) {
+        try {
+            return access.getSubscription();
+        } catch (PortRefusedException olderAdapter) {
+            return new SubscriptionQueues(port(port).getDestination(), "", "",
+                    "its adapter does not name the subscription's queue");
+        }
+    }
+
+    /** Returns the route to the queue with this {@link FailureQueue#key}, which may be on any member of a group. */
+    public PortRoute route(String port, String queueKey) {
+        return server.isRegistered(objectName(MEMBERS, port))
+                ? route(port).on(FailureQueue.queueManagerIdOf(queueKey)) : route(port);
+    }
+
+    /** Returns one route for each member of the port's group that is known, or else the port's only route. */
+    public List<PortRoute> routes(String port) {
+        PortRoute route = route(port);
+        List<PortRoute> members = members(port).stream().map(MemberView::queueManagerId).filter(id -> !id.isEmpty())
+                .map(route::on).toList();
+        return members.isEmpty() ? List.of(route) : members;
+    }
+
+    /** Empty unless the port reads a whole queue manager group. */
+    public List<MemberView> members(String port) {
+        return MemberView.of(server, port);
+    }
+
+    /** A port that is stopped does not look for its members by itself. */
+    public void refreshMembers(String port) {
+        if (server.isRegistered(objectName(MEMBERS, port))) {
+            proxy(MEMBERS, port, MembersMXBean.class).refresh();
+        }
+    }
+
+    public ListenerPortMXBean port(String port) {
+        return proxy(PORT, port, ListenerPortMXBean.class);
+    }
+
+    public QueueSession open(PortRoute route, double perSecond) {
+        for (MemberView member : route.member().isEmpty() ? List.<MemberView>of() : members(route.port())) {
+            // waiting for a frozen member would delay the lists of all others
+            if (member.queueManagerId().equals(route.member()) && !member.unanswered().isEmpty()) {
+                throw new PortRefusedException(member.noAnswer());
+            }
+        }
+        return route.wrapped() ? new WrappedSession(route, port(route.port()))
+                : new MqSession(proxy(ACCESS, route.through(), QueueAccessMXBean.class), route.member(), perSecond);
+    }
+
+    private <T> T proxy(String type, String port, Class<T> view) {
+        InvocationHandler jmx = new MBeanServerInvocationHandler(server, objectName(type, port), true);
+        return view.cast(Proxy.newProxyInstance(view.getClassLoader(), new Class<?>[] {view}, (self, method, args) -> {
+            try {
+                return jmx.invoke(self, method, args);
+            } catch (InstanceNotFoundException e) {
+                throw new PortRefusedException("port " + port + " is no longer deployed");
+            } catch (IllegalStateException | JMException | IOException e) {
+                throw new PortRefusedException(e);
+            }
+        }));
+    }
+
+    private static ObjectName objectName(String type, String port) {
+        return (ObjectName) PortCall.on(type, port, name -> name);
+    }
+}

@@ -1,0 +1,82 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.fleet.queues;
+
+import io.github.backstop.fleet.journal.MessageKey;
+import javax.management.ConstructorParameters;
+
+/**
+ * What a scan reports of a message.
+ *
+ * @param messageId  under which it failed, which for a copy is not part of its name
+ * @param deadLetter null without a dead-letter header
+ * @param expiresAt  in epoch milliseconds; 0 for never
+ * @param topic      that it was published on, as its headers say; empty if they name none
+ * @param correlId   the MQMD's, even if the sender has set another JMSCorrelationID; empty for none
+ * @param unsearched whether it might match, because it could not be read whole
+ * @param priority   from 0 to 9; -1 if it is unknown
+ */
+public record ScannedMessage(String name, String messageId, String fingerprint, String correlationId, long time,
+        int length, String format, String jmsDestination, DeadLetterInfo deadLetter, String exceptionClass,
+        String frame, String detail, boolean matches, long expiresAt, String topic, String correlId,
+        boolean unsearched, int priority) {
+
+    /** An adapter up to 0.13.0 reports no priority. */
+    @ConstructorParameters({"name", "messageId", "fingerprint", "correlationId", "time", "length", "format",
+        "jmsDestination", "deadLetter", "exceptionClass", "frame", "detail", "matches", "expiresAt", "topic",
+        "correlId", "unsearched"})
+    public ScannedMessage(String name, String messageId, String fingerprint, String correlationId, long time,
+            int length, String format, String jmsDestination, DeadLetterInfo deadLetter, String exceptionClass,
+            String frame, String detail, boolean matches, long expiresAt, String topic, String correlId,
+            boolean unsearched) {
+        this(name, messageId, fingerprint, correlationId, time, length, format, jmsDestination, deadLetter,
+                exceptionClass, frame, detail, matches, expiresAt, topic, correlId, unsearched, -1);
+    }
+
+    /** An adapter up to 0.12.0 reads every message whole. */
+    @ConstructorParameters({"name", "messageId", "fingerprint", "correlationId", "time", "length", "format",
+        "jmsDestination", "deadLetter", "exceptionClass", "frame", "detail", "matches", "expiresAt", "topic",
+        "correlId"})
+    public ScannedMessage(String name, String messageId, String fingerprint, String correlationId, long time,
+            int length, String format, String jmsDestination, DeadLetterInfo deadLetter, String exceptionClass,
+            String frame, String detail, boolean matches, long expiresAt, String topic, String correlId) {
+        this(name, messageId, fingerprint, correlationId, time, length, format, jmsDestination, deadLetter,
+                exceptionClass, frame, detail, matches, expiresAt, topic, correlId, false);
+    }
+
+    /** An adapter up to 0.9.0 reports no CorrelId. */
+    @ConstructorParameters({"name", "messageId", "fingerprint", "correlationId", "time", "length", "format",
+        "jmsDestination", "deadLetter", "exceptionClass", "frame", "detail", "matches", "expiresAt", "topic"})
+    public ScannedMessage(String name, String messageId, String fingerprint, String correlationId, long time,
+            int length, String format, String jmsDestination, DeadLetterInfo deadLetter, String exceptionClass,
+            String frame, String detail, boolean matches, long expiresAt, String topic) {
+        this(name, messageId, fingerprint, correlationId, time, length, format, jmsDestination, deadLetter,
+                exceptionClass, frame, detail, matches, expiresAt, topic, "");
+    }
+
+    /** An adapter up to 0.7.0 reports no topic. */
+    @ConstructorParameters({"name", "messageId", "fingerprint", "correlationId", "time", "length", "format",
+        "jmsDestination", "deadLetter", "exceptionClass", "frame", "detail", "matches", "expiresAt"})
+    public ScannedMessage(String name, String messageId, String fingerprint, String correlationId, long time,
+            int length, String format, String jmsDestination, DeadLetterInfo deadLetter, String exceptionClass,
+            String frame, String detail, boolean matches, long expiresAt) {
+        this(name, messageId, fingerprint, correlationId, time, length, format, jmsDestination, deadLetter,
+                exceptionClass, frame, detail, matches, expiresAt, "");
+    }
+
+    /** An adapter up to 0.5.0 reports no expiry. */
+    @ConstructorParameters({"name", "messageId", "fingerprint", "correlationId", "time", "length", "format",
+        "jmsDestination", "deadLetter", "exceptionClass", "frame", "detail", "matches"})
+    public ScannedMessage(String name, String messageId, String fingerprint, String correlationId, long time,
+            int length, String format, String jmsDestination, DeadLetterInfo deadLetter, String exceptionClass,
+            String frame, String detail, boolean matches) {
+        this(name, messageId, fingerprint, correlationId, time, length, format, jmsDestination, deadLetter,
+                exceptionClass, frame, detail, matches, 0);
+    }
+
+    public MessageKey journalKey() {
+        return new MessageKey(messageId, fingerprint).ofCopy(correlationId);
+    }
+
+    public record DeadLetterInfo(int reasonCode, String reason, String advice, String queue, String queueManager) {
+    }
+}

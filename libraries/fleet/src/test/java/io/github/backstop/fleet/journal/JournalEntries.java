@@ -1,0 +1,37 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.fleet.journal;
+
+import io.github.backstop.port.event.HistoryEntry;
+import io.github.backstop.port.failure.FailedDelivery;
+import io.github.backstop.port.failure.FailureCause;
+import io.github.backstop.port.failure.Fingerprint;
+import io.github.backstop.port.journal.JournalRecorder;
+import java.time.Clock;
+import javax.management.MBeanServer;
+
+/** Feeds the journal of an MBean server through the adapter's own code. */
+public final class JournalEntries {
+
+    private final JournalRecorder recorder;
+    private final Clock clock;
+
+    public JournalEntries(MBeanServer server, Clock clock) {
+        recorder = new JournalRecorder(() -> server);
+        this.clock = clock;
+    }
+
+    /** Records an IllegalStateException of port LP.ORDERS. */
+    public void failed(MessageKey message, int delivery, String text) {
+        failed("LP.ORDERS", "ORDERS", message, delivery, new FailureCause("java.lang.IllegalStateException", text,
+                "shop.Stock.take(Stock.java:7) at shop.OrderBean.onMessage(OrderBean.java:3)"));
+    }
+
+    public void failed(String port, String queue, MessageKey message, int delivery, FailureCause cause) {
+        recorder.failed(port, queue, "shop.OrderBean", new FailedDelivery(message.messageId(), delivery, cause,
+                clock.instant()).withFingerprint(new Fingerprint(message.fingerprint())));
+    }
+
+    public void event(String port, String code, String text) {
+        recorder.happened(port, new HistoryEntry(clock.instant(), code, text, "", ""));
+    }
+}

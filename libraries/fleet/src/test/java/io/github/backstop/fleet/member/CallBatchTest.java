@@ -1,0 +1,127 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.fleet.member;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.ObjectInputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import javax.management.InstanceNotFoundException;
+import javax.management.JMException;
+import javax.management.MBeanServer;
+import javax.management.MBeanServerFactory;
+import javax.management.ObjectName;
+import javax.management.StandardMBean;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class CallBatchTest {
+    /** The request of {@link #threeCalls} and its reply, as that release wrote them, but unencrypted. */
+    private static final Path RELEASED = Path.of("src/test/resources/released/0.11.0/batch.ser");
+
+    private final MBeanServer jmx = MBeanServerFactory.newMBeanServer();
+    private final CallBatch batch = new CallBatch();
+    private final CompletableFuture<String> released = new CompletableFuture<>();
+    private final long deadline = System.nanoTime() + TimeUnit.MINUTES.toNanos(1);
+
+    public interface EchoMXBean {
+        String echo(String word);
+    }
+
+    @BeforeEach
+    void register() throws JMException {
+        EchoMXBean port = word -> switch (word) {
+            case "hang" -> released.join();
+            case "release" -> String.valueOf(released.complete("late"));
+            case "refuse" -> throw new IllegalStateException("no");
+            default -> word;
+        };
+        jmx.registerMBean(new StandardMBean(port, EchoMXBean.class, true), name("orders"));
+    }
+
+    @AfterEach
+    void release() {
+        released.complete("too late");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, 1", "false, 4"})
+    void aServerThatKnowsNoBatchGetsEachCallByItself(boolean knowsBatches, int relayed) throws JMException {
+        List<CompletableFuture<Object[]>> replies = threeCalls();
+        AtomicInteger requests = new AtomicInteger();
+
+        batch.runOn(request -> {
+            requests.incrementAndGet();
+            return knowsBatches ? CallBatch.answer(request, jmx, Duration.ZERO) : MBeanCall.answer(request, jmx);
+        }, deadline);
+
+        assertEachHasItsOwnEnding(replies);
+        assertThat(requests).hasValue(relayed);
+    }
+
+    @Test
+    void aLaneThatHangsHoldsUpNoOther() throws JMException {
+        List<CompletableFuture<Object[]>> hanging = new ArrayList<>();
+        for (int i = 0; i < 20; i++) {
+            hanging.add(add("silent", "orders", "hang"));
+        }
+        hanging.add(add("healthy", "orders", "release"));
+
+        batch.runOn(request -> CallBatch.answer(request, jmx, Duration.ZERO), deadline);
+
+        assertThat(hanging).allMatch(CompletableFuture::isDone);
+    }
+
+    @Test
+    void theTimeThatABatchHasWaitedCounts() throws JMException {
+        List<CompletableFuture<Object[]>> replies = threeCalls();
+
+        batch.runOn(request -> CallBatch.answer(request, jmx, Duration.ofMinutes(1)), deadline);
+
+        assertThat(replies).noneMatch(CompletableFuture::isDone);
+    }
+
+    @Test
+    void answersAReleasedBatchAndReadsItsReply() throws Exception {
+        try (ObjectInputStream in = new ObjectInputStream(Files.newInputStream(RELEASED))) {
+            Object[] request = (Object[]) in.readObject();
+            Object[] reply = (Object[]) in.readObject();
+            List<CompletableFuture<Object[]>> replies = threeCalls();
+
+            batch.runOn(any -> reply, deadline);
+
+            assertEachHasItsOwnEnding(replies);
+            assertThat(CallBatch.answer(request, jmx, Duration.ZERO)).isEqualTo(reply);
+        }
+    }
+
+    private List<CompletableFuture<Object[]>> threeCalls() throws JMException {
+        return List.of(add("a", "orders", "hello"), add("a", "orders", "refuse"), add("b", "absent", "hello"));
+    }
+
+    private static void assertEachHasItsOwnEnding(List<CompletableFuture<Object[]>> replies) throws JMException {
+        assertThat(replies).allMatch(CompletableFuture::isDone);
+        assertThat(MBeanCall.result(replies.get(0).join())).isEqualTo("hello");
+        assertThatThrownBy(() -> MBeanCall.result(replies.get(1).join())).hasRootCauseMessage("no");
+        assertThatThrownBy(() -> MBeanCall.result(replies.get(2).join())).isInstanceOf(InstanceNotFoundException.class);
+    }
+
+    private CompletableFuture<Object[]> add(String lane, String port, String word) throws JMException {
+        return batch.add(lane, new MBeanCall("invoke", name(port),
+                List.of("echo", new Object[] {word}, new String[] {String.class.getName()})).request());
+    }
+
+    private static ObjectName name(String port) throws JMException {
+        return new ObjectName("io.github.backstop:type=Check,name=" + ObjectName.quote(port));
+    }
+}

@@ -1,0 +1,36 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.fleet.member;
+
+import java.util.List;
+import java.util.Map;
+
+/** What the alerts read of a port. */
+public interface SimulatedPortMXBean {
+    record Poll(String place, String queue, long depth, String sampledAt, String firstExpiry) { }
+
+    record Setting(String name, String value) { }
+
+    String getName();
+
+    String getDestination();
+
+    Map<String, String> getStatus();
+
+    long getCommitted();
+
+    long getRolledBack();
+
+    long getMoved();
+
+    long getActiveSessions();
+
+    long getFailingCount();
+
+    Map<String, Long> getWaitingCauses();
+
+    List<Poll> getWatchedQueues();
+
+    List<Setting> getSettingsInForce();
+
+    void refreshWatchedQueues(long maxAgeMillis, long waitMillis);
+}

@@ -1,0 +1,112 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.port.check;
+
+import io.github.backstop.port.check.Finding.Severity;
+import io.github.backstop.port.config.PortSettings;
+import io.github.backstop.port.explain.Ending;
+import io.github.backstop.port.explain.Explanation;
+import io.github.backstop.port.explain.Situation;
+import io.github.backstop.port.explain.SituationProperties;
+import io.github.backstop.port.explain.Warning;
+import io.github.backstop.port.explain.Warning.Kind;
+import io.github.backstop.port.management.SavedSettings;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Judges a port's settings and queues for unattended use, by the rules that {@code explain} applies. */
+public final class PortFindings {
+
+    /** These hold whatever attributes the queues have. */
+    private static final Set<Kind> OF_SETTINGS_ALONE = EnumSet.of(Kind.STOPS_BEFORE_RETRY_FOR,
+            Kind.STOPS_AT_FIRST_FAILURE, Kind.SEVERAL_SESSIONS, Kind.BATCH, Kind.NO_TRANSACTION);
+    /** Each says what an outage does to a port that counts failures. */
+    private static final Set<Kind> OF_COUNTING = EnumSet.of(Kind.THRESHOLD_ZERO, Kind.THRESHOLD_NOT_BELOW_RETRIES,
+            Kind.STOPS_AT_FIRST_FAILURE, Kind.OUTAGE_MOVES_ALL, Kind.PARTIAL_OUTAGE_MOVES);
+    public static final String SET_PROFILE = "set profile=production";
+    private static final String FREE_PROFILE = "remove what keeps the port from using the profile's retryFor";
+    private static final Duration LONGEST_ABSENCE = Duration.ofDays(7);
+
+    private PortFindings() { }
+
+    /** @param queuesKnown false if the situation has defaults in place of the queues' attributes */
+    public static List<Finding> of(String subject, Situation situation, boolean queuesKnown) {
+        Explanation explanation = Explanation.of(situation);
+        Ending first = explanation.rounds().get(0).ending();
+        if (queuesKnown && first.kind() == Ending.Kind.REFUSED) {
+            return List.of(Rule.REFUSED.of(subject, first.text(), "change that, then start the port"));
+        }
+        List<Finding> found = new ArrayList<>();
+        List<Warning> warnings = explanation.warnings().stream()
+                .filter(warning -> queuesKnown || OF_SETTINGS_ALONE.contains(warning.kind())).toList();
+        warnings.forEach(warning -> found.add(finding(subject, warning, situation)));
+        if (!situation.mode().isTimed() && warnings.stream().map(Warning::kind).noneMatch(OF_COUNTING::contains)) {
+            found.add(Rule.COUNTS_FAILURES.of(subject, "the port counts failures, so an outage can stop it, or move "
+                    + "good messages to the backout queue", SET_PROFILE));
+        }
+        if (situation.asMap().get(SituationProperties.SUBSCRIPTION.name())
+                .equals(SituationProperties.Subscription.NON_DURABLE.name())) {
+            found.add(Rule.NON_DURABLE.of(subject, "the subscription is not durable, so its messages are lost whenever "
+                    + "the port stops or loses its connection",
+                    "set subscriptionDurability=Durable and a subscriptionName"));
+        }
+        situation.impliedOrder().ifPresent(order ->
+                found.add(Rule.ORDER_IMPLIED.of(subject, order.cost(), order.remedy())));
+        return found;
+    }
+
+    /** Returns whether a finding is mended by {@link #SET_PROFILE}, whatever particulars its remedy adds. */
+    public static boolean needsProfile(String rule, String remedy) {
+        return !remedy.equals(FREE_PROFILE) && Stream.<Enum<?>>concat(
+                Stream.of(Rule.COUNTS_FAILURES, Rule.RECONNECTION_ENDS),
+                Stream.of(Kind.values()).filter(Kind::isMendedByProfile)).anyMatch(one -> one.name().equals(rule));
+    }
+
+    private static Finding finding(String subject, Warning warning, Situation situation) {
+        Severity severity = switch (warning.kind()) {
+            case NO_TRANSACTION, BACKOUT_QUEUE_IS_INPUT -> Severity.ERROR;
+            case SEVERAL_SESSIONS -> Severity.NOTE;
+            default -> Severity.WARNING;
+        };
+        boolean hasProfile = warning.kind().isMendedByProfile() && !situation.settings().leftOut().isEmpty();
+        return new Finding(severity, warning.kind().name(), subject, warning.text(),
+                hasProfile ? FREE_PROFILE : warning.firstRemedy(situation));
+    }
+
+    /** Takes the settings of the port itself if there is one, since it can know of more obstacles. */
+    public static List<Finding> leftOut(String subject, PortSettings settings) {
+        // The first is retryFor. The others only stand in for it.
+        return settings.leftOut().entrySet().stream().limit(1).map(value -> Rule.PROFILE_LEFT_OUT.of(subject,
+                "the port runs without the profile's " + value.getKey() + ", because " + value.getValue(),
+                "remove that obstacle, then restart the port")).toList();
+    }
+
+    /** Returns a finding if the server's configuration differs from the settings in force. */
+    public static Optional<Finding> pending(String subject, SavedSettings saved) {
+        if (saved.invalid()) {
+            return Optional.of(Rule.SAVED_SETTINGS_INVALID.of(subject, "it cannot start with its saved settings: "
+                    + saved.problem(), "correct that before the port or its server restarts"));
+        } else if (!saved.restart().isEmpty()) {
+            return Optional.of(Rule.SETTINGS_PENDING.of(subject, saved.restart() + " is saved, but not in force",
+                    "restart the application"));
+        }
+        return saved.changes().isEmpty() ? Optional.empty() : Optional.of(Rule.SETTINGS_PENDING.of(subject,
+                "its next start or reconnection applies " + saved.text(), "run backstop apply, then check again"));
+    }
+
+    /** Returns a finding if the port stops for good while its queue manager is away. */
+    public static Optional<Finding> reconnection(String subject, PortSettings settings) {
+        Duration patience = settings.recoveryInterval().multipliedBy(settings.recoveryRetries());
+        boolean startsAgain = !settings.halfOpenAfter().isZero() && settings.halfOpenAttempts() < 0;
+        if (startsAgain || patience.compareTo(LONGEST_ABSENCE) >= 0) {
+            return Optional.empty();
+        }
+        return Optional.of(Rule.RECONNECTION_ENDS.of(subject, "a port that cannot reach its queue manager for "
+                + patience.toSeconds() + " s stops until an operator starts it",
+                "set profile=production, and leave recoveryRetries and reconnectionRetryCount unset"));
+    }
+}

@@ -1,0 +1,226 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.port.check;
+
+import static io.github.backstop.platform.CommandWords.poolName;
+import static io.github.backstop.platform.CommandWords.word;
+
+import io.github.backstop.platform.DomainMember;
+import io.github.backstop.platform.PayaraAdapter;
+import io.github.backstop.platform.Product;
+import io.github.backstop.platform.RecoveryLimit;
+import io.github.backstop.platform.RecoveryPool;
+import io.github.backstop.platform.RecoveryPool.Reference;
+import io.github.backstop.platform.ServerSetup;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Properties;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.UUID;
+import java.util.stream.Collectors;
+
+/** Words fixes for the server that was checked. In a domain, they name its configuration or the server itself. */
+record ServerCommands(ServerSetup setup) {
+
+    private static final String NODE_ID = "jboss.tx.node.id";
+    /** WildFly does not start its transaction manager with a longer id. */
+    private static final int LONGEST_NODE_ID = 23;
+
+    /** Also lifts the recovery's time limit, which would otherwise be the next finding. */
+    String enableRecovery() {
+        String assignment = "automatic-recovery=true";
+        if (setup.recoveryLimit() != RecoveryLimit.OPTION_MISSING) {
+            return payaraBootSetting(assignment, "");
+        } else if (setup.micro()) {
+            return "restart it with " + RecoveryLimit.OPTION + " before -jar and " + preBootLine(assignment);
+        }
+        return payaraSetting(assignment) + "; " + createJvmOption(RecoveryLimit.OPTION) + "; " + restartPayara();
+    }
+
+    String addJvmOption(String option) {
+        return createJvmOption(option) + (setup.member().isPresent() ? "; " + restart()
+                : ", then restart the server; on Payara Micro, put the option before -jar");
+    }
+
+    private String createJvmOption(String option) {
+        return "asadmin create-jvm-options "
+                + setup.member().map(member -> "--target " + word(member.configuration()) + " ").orElse("")
+                + "-- " + option;
+    }
+
+    private String restartPayara() {
+        return setup.member().isPresent() ? restart() : "asadmin restart-domain";
+    }
+
+    /** Keeps a timeout that is still in force, so that Payara needs no restart. */
+    String setTimeout(long seconds) {
+        long inForce = setup.transactionTimeout().toSeconds();
+        return switch (setup.server()) {
+            case PAYARA -> payaraSetting("timeout-in-seconds=") + (inForce > 0 ? String.valueOf(inForce)
+                    : seconds + (setup.member().isPresent() ? "; " + restart() : ", then restart the server"));
+            case WILDFLY -> profile() + "/subsystem=transactions:write-attribute(name=default-timeout, value="
+                    + seconds + ")";
+            default -> "<transaction totalTranLifetimeTimeout=\"" + seconds + "s\"/>";
+        };
+    }
+
+    String restart() {
+        if (setup.server() == Product.WILDFLY) {
+            return cli(restartOperation());
+        }
+        return setup.member().map(member -> "asadmin restart-instance " + word(member.name()))
+                .orElse("restart the server; on Payara Micro, set it in the --prebootcommandfile");
+    }
+
+    /** Names the instance, because Payara refuses a group that has the reference while one instance lacks it. */
+    String putInForce(RecoveryPool pool) {
+        List<String> commands = new ArrayList<>();
+        if (!pool.enabled()) {
+            commands.add("asadmin set " + word("resources.connector-resource." + pool.resource() + ".enabled=true"));
+        }
+        if (pool.reference() == Reference.MISSING) {
+            commands.add(createReference() + " " + word(pool.resource()));
+        } else if (pool.reference() == Reference.DISABLED) {
+            commands.add("asadmin set " + word("servers.server." + setup.member().map(DomainMember::name)
+                    .orElse("server") + ".resource-ref." + pool.resource() + ".enabled=true"));
+        }
+        return String.join("; ", commands);
+    }
+
+    String createRecoveryPool(NeededPool needed) {
+        String pool = poolName(needed.queueManager());
+        List<String> commands = new ArrayList<>();
+        List<String> variables = new ArrayList<>();
+        Map<String, String> properties = new TreeMap<>(needed.properties());
+        for (String secret : new TreeSet<>(needed.secrets())) {
+            String name = (pool + "_" + secret).replaceAll("\\W", "_").toUpperCase(Locale.ROOT);
+            if (setup.micro()) {
+                variables.add(name);
+            } else {
+                commands.add("create-password-alias " + name);
+            }
+            properties.put(secret, (setup.micro() ? "${ENV=" : "${ALIAS=") + name + "}");
+        }
+        commands.add("create-connector-connection-pool --raname " + word(PayaraAdapter.name())
+                + " --connectiondefinition jakarta.jms.ConnectionFactory --transactionsupport XATransaction "
+                + "--steadypoolsize 0 " + propertyOption(properties) + pool);
+        commands.add("create-connector-resource " + setup.member().map(member -> "--target " + word(member.owner())
+                + " ").orElse("") + "--poolname " + pool + " jms/" + pool);
+        if (!setup.micro()) {
+            return "asadmin " + String.join("; asadmin ", commands);
+        }
+        // Micro's file has no separator but the end of a line, and a reason or a log entry has only one line.
+        return (variables.isEmpty() ? "" : "put the port's secrets into " + String.join(" and ", variables) + ", ")
+                + "restart it with two more lines in its --postbootcommandfile, after the adapter's deploy: the line `"
+                + String.join("` and, below it, the line `", commands) + "`";
+    }
+
+    /** Payara acts on colons, equals signs and quotes that have no backslash. */
+    private static String propertyOption(Map<String, String> properties) {
+        if (properties.isEmpty()) {
+            return "";
+        }
+        return "--property " + word(properties.entrySet().stream()
+                .map(one -> one.getKey() + "=" + one.getValue().replaceAll("[\\\\:=\"']", "\\\\$0"))
+                .collect(Collectors.joining(":"))) + " ";
+    }
+
+    String setRecoveryLogin(ServerSetup.Factory factory) {
+        String at = profile() + factory.address();
+        return "if the queue manager checks passwords, give the server the variables MQ_RECOVERY_USER and "
+                + "MQ_RECOVERY_PASSWORD; then run " + cli(String.join(",",
+                at + ":write-attribute(name=recovery-username,value=\"${env.MQ_RECOVERY_USER:backstop}\")",
+                at + ":write-attribute(name=recovery-password,value=\"${env.MQ_RECOVERY_PASSWORD:none}\")",
+                at + ":undefine-attribute(name=no-recovery)", restartOperation()));
+    }
+
+    private String createReference() {
+        return "asadmin create-resource-ref --target " + word(setup.member().map(DomainMember::owner).orElse("server"));
+    }
+
+    /** Returns how this server gets a node id that no other server has. */
+    String setNodeId(Properties system) {
+        if (setup.server() == Product.PAYARA) {
+            return payaraBootSetting("property.xa-servername=${com.sun.aas.hostName}${com.sun.aas.instanceRoot}",
+                    "; " + restartPayara());
+        } else if (setup.member().isEmpty()) {
+            return setStandaloneNodeId(system);
+        }
+        DomainMember member = setup.member().get();
+        String id = freeNodeId(member, system);
+        String property = system.getProperty(NODE_ID, "1");
+        if (property.equals(id)) {
+            return restart();
+        } else if (!property.equals(setup.nodeId())) {
+            return "let node-identifier in " + profile() + "/subsystem=transactions read ${" + NODE_ID + "}, give that "
+                    + "system property another value on each server, and restart them";
+        }
+        // With boot-time=false, it overrides what the server inherits from the command line of domain.sh.
+        return cli("/host=" + member.owner() + "/server-config=" + member.name() + "/system-property=" + NODE_ID
+                + ":add(value=\"" + id + "\",boot-time=false)," + restartOf(member));
+    }
+
+    private String setStandaloneNodeId(Properties system) {
+        String id = idOfPlace("", system);
+        if (system.getProperty(NODE_ID, "1").equals(setup.nodeId())) {
+            return "restart it, and always start it, with -D" + NODE_ID + "=" + id;
+        }
+        return cli("/subsystem=transactions:write-attribute(name=node-identifier,value=" + id + "),"
+                + restartOperation());
+    }
+
+    private String freeNodeId(DomainMember member, Properties system) {
+        String name = member.owner() + ":" + member.name();
+        if (name.matches("[\\w.:-]{1," + LONGEST_NODE_ID + "}") && !name.equals(setup.nodeId())) {
+            return name;
+        }
+        return idOfPlace(name, system);
+    }
+
+    private static String idOfPlace(String name, Properties system) {
+        String place = name + system.getProperty("jboss.qualified.host.name")
+                + system.getProperty("jboss.server.data.dir");
+        return UUID.nameUUIDFromBytes(place.getBytes(StandardCharsets.UTF_8)).toString().substring(0, LONGEST_NODE_ID);
+    }
+
+    /** Returns what stands before the address of one of WildFly's subsystems. */
+    private String profile() {
+        return setup.member().map(member -> "/profile=" + member.configuration()).orElse("");
+    }
+
+    /** @param then what follows the command of asadmin, which Payara Micro does not have */
+    private String payaraBootSetting(String assignment, String then) {
+        if (setup.micro()) {
+            return "restart it with " + preBootLine(assignment);
+        }
+        return payaraSetting(assignment) + then;
+    }
+
+    private String preBootLine(String assignment) {
+        return "this line in its --prebootcommandfile: set " + transactionService() + assignment;
+    }
+
+    private String payaraSetting(String assignment) {
+        return "asadmin set " + word(transactionService() + assignment);
+    }
+
+    private String transactionService() {
+        return "configs.config." + setup.member().map(DomainMember::configuration).orElse("server-config")
+                + ".transaction-service.";
+    }
+
+    private String restartOperation() {
+        return setup.member().map(ServerCommands::restartOf).orElse("shutdown --restart=true");
+    }
+
+    private static String restartOf(DomainMember member) {
+        return "/host=" + member.owner() + "/server=" + member.name() + ":restart(blocking=true)";
+    }
+
+    private static String cli(String operations) {
+        return "jboss-cli.sh --connect --commands=" + word(operations);
+    }
+}

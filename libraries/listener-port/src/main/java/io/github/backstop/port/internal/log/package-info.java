@@ -1,3 +1,0 @@
-// SPDX-License-Identifier: Apache-2.0
-/** Internal: may change in any release. Log lines with an id. */
-package io.github.backstop.port.internal.log;

@@ -1,3 +1,0 @@
-// SPDX-License-Identifier: Apache-2.0
-/** What a port is doing. */
-package io.github.backstop.port.internal.status;

@@ -1,0 +1,90 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.port.journal;
+
+import io.github.backstop.common.log.LogMessage;
+import io.github.backstop.formats.text.TextFormat;
+import io.github.backstop.formats.text.TextReader;
+import java.io.IOException;
+import java.io.StringReader;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.util.Map;
+import java.util.Properties;
+
+/** The fleet-wide stops that this server saw last. They hold while the shared database cannot be read. */
+public final class KeptStops {
+    private static final LogMessage NOT_KEPT = LogMessage.ofConsole("BSTP2616W",
+            "fleet-wide stops cannot be saved in %s, so they may not hold after a restart without the database: %s");
+    private static final LogMessage UNREADABLE = LogMessage.ofConsole("BSTP2617W",
+            "port %s: stays stopped until the database answers, because %s cannot be read: %s");
+    private static final TextFormat FORMAT =
+            new TextFormat("a list of stopped ports", 4L * TextFormat.MIB, TextFormat.MIB, "#!", false);
+
+    private final Path file;
+    // guarded by this
+    private Map<String, String> saved;
+    private boolean failing;
+
+    public KeptStops(Path journalDirectory) {
+        file = journalDirectory.resolve("fleet-stops.properties");
+    }
+
+    /** Returns who stopped the port on all servers, or an empty string. A damaged file may have named any port. */
+    public String stoppedBy(String port) {
+        if (!Files.exists(file)) {
+            return "";
+        }
+        try {
+            Properties stops = new Properties();
+            stops.load(new StringReader(TextReader.readString(file, FORMAT)));
+            if (stops.isEmpty() || stops.containsValue("")) { // keep writes neither
+                throw new IOException("it is incomplete");
+            }
+            return stops.getProperty(port, "");
+        } catch (IOException | IllegalArgumentException damaged) {
+            UNREADABLE.log(port, file, damaged);
+            return "somebody may have";
+        }
+    }
+
+    /** @param operators by port; nothing is written if they are as at the last call */
+    public synchronized void keep(Map<String, String> operators) {
+        if (operators.equals(saved)) {
+            return;
+        }
+        try {
+            if (operators.isEmpty()) {
+                Files.deleteIfExists(file);
+            } else {
+                write(operators);
+            }
+            saved = Map.copyOf(operators);
+            failing = false;
+        } catch (IOException e) {
+            if (!failing) {
+                NOT_KEPT.log(file, e);
+            }
+            failing = true;
+        }
+    }
+
+    private void write(Map<String, String> operators) throws IOException {
+        Properties stops = new Properties();
+        stops.putAll(operators);
+        PrivateDirectory.create(file.getParent());
+        Path fresh = Files.createTempFile(file.getParent(), "fleet-stops", ".new");
+        try {
+            try (FileChannel channel = FileChannel.open(fresh, StandardOpenOption.WRITE)) {
+                stops.store(Channels.newOutputStream(channel), "Ports that are stopped on all servers, and by whom.");
+                channel.force(true);
+            }
+            Files.move(fresh, file, StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.ATOMIC_MOVE);
+        } finally {
+            Files.deleteIfExists(fresh);
+        }
+    }
+}

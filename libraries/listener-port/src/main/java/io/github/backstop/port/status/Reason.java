@@ -1,0 +1,21 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.port.status;
+
+/**
+ * Why a port does not run. It travels as one string, through JMX and the fleet's tables, and pages take it apart again.
+ *
+ * @param line    the cause and its remedy
+ * @param details what the server or IBM's client said; may be empty
+ */
+public record Reason(String line, String details) {
+    private static final String SEPARATOR = "; details: ";
+
+    public static Reason parse(String text) {
+        String[] parts = text.split(SEPARATOR, 2);
+        return new Reason(parts[0], parts.length == 2 ? parts[1] : "");
+    }
+
+    public String text() {
+        return details.isEmpty() ? line : line + SEPARATOR + details;
+    }
+}

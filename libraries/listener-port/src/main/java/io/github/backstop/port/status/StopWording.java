@@ -1,0 +1,25 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.port.status;
+
+import io.github.backstop.platform.recovery.RefusedPrepares;
+
+/** The words that mark a kind of stop in its reason. Saved states have them, so they must not change. */
+public final class StopWording {
+    private static final String ALL_SERVERS = " stopped it on all servers";
+
+    private StopWording() { }
+
+    /** Up to 0.7.0, only these words marked a stop of all servers. Such a console still looks for them. */
+    public static String ofAllServers(String operator) {
+        return operator + ALL_SERVERS;
+    }
+
+    /** For an operator's stop that comes without a scope. */
+    public static boolean isOfAllServers(String reason) {
+        return reason.endsWith(ALL_SERVERS);
+    }
+
+    public static boolean cannotRecover(String reason) {
+        return reason.startsWith(RefusedPrepares.CANNOT_RECOVER);
+    }
+}

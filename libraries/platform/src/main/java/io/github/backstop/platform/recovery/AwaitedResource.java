@@ -1,0 +1,43 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.platform.recovery;
+
+/**
+ * What the server's recovery needs in order to go on: after a crash, usually a database or queue manager.
+ *
+ * @param name   such as {@code database shop}; released alerts and consoles put it after {@link #WAITING}
+ * @param reason why the latest attempt failed; it may quote an exception
+ * @param remedy how to end the wait
+ */
+public record AwaitedResource(String name, String reason, String remedy) {
+    public static final String WAITING = "recovery after a crash is waiting for ";
+    // How a name begins. Stored alerts have these words.
+    public static final String DATABASE = "database ";
+    public static final String QUEUE_MANAGER = "queue manager ";
+    public static final String NODE_ID = "node id ";
+
+    static final AwaitedResource RESTART = new AwaitedResource("a restart of the server",
+            "an error ended its thread, as happens when the adapter is replaced during recovery",
+            "restart the server while its databases and queue managers are reachable");
+    static final AwaitedResource UNKNOWN = new AwaitedResource("an unknown resource",
+            "it has been running for more than a minute",
+            "a thread dump shows what \"Recovery Helper Thread\" or \"JTS Resync Thread\" waits for; make that "
+                    + "reachable, or else restart the server");
+
+    /** Returns whether Backstop itself holds the recovery, for a crash marker. */
+    boolean hasMarker() {
+        return !name.equals(RESTART.name) && !name.equals(UNKNOWN.name);
+    }
+
+    /** Quotes no exception. */
+    public String summary() {
+        String state = name.equals(RESTART.name) ? "has died" : "has not ended";
+        return (hasMarker() ? WAITING + name : "transaction recovery " + state)
+                + ", which can hold up every XA transaction of the server";
+    }
+
+    /** A failed attempt comes last, because viewers may see nothing from an exception's text onwards. */
+    public String description() {
+        return hasMarker() ? summary() + "; " + remedy + "; the last attempt failed with " + reason
+                : summary() + "; " + reason + "; " + remedy;
+    }
+}

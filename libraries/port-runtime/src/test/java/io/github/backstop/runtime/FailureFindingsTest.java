@@ -1,0 +1,45 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.runtime;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.github.backstop.port.failure.CommitFailure;
+import io.github.backstop.port.failure.FailureCause;
+import io.github.backstop.runtime.support.SimulatedQueue;
+import java.time.Duration;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Which failures of a port that has committed nothing fail the check. */
+class FailureFindingsTest extends RetryForFixture {
+    private static String rule(SimulatedQueue queue) {
+        return FailureFindings.ofDeliveries("port", queue.port()).orElseThrow().rule();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"BEFORE_PREPARE, MESSAGES_FAIL", "PREPARE_REFUSED, NOTHING_COMMITS"})
+    void oneMessageMayFailAtItsFlushButNotAtThePrepare(CommitFailure failure, String rule) {
+        SimulatedQueue queue = ordered();
+        queue.slow.put("bad", Duration.ofSeconds(1));
+        queue.put("bad");
+        queue.settle();
+        queue.port().reportFailure("bad", failure.cause("it failed", FailureCause.NONE));
+        queue.runFor(1);
+        assertThat(rule(queue)).isEqualTo(rule);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, 1", "false, 6"})
+    void anOutageCountsUntilAnotherServerHasProcessedItsMessages(String keepOrder, int messages) {
+        SimulatedQueue queue = queue(0, false, "keepOrder", keepOrder);
+        outage = KNOWN;
+        queue.put("good", messages);
+        for (int second = 0; second < 120; second++) {
+            queue.runFor(1);
+            assertThat(rule(queue)).isEqualTo("NOTHING_COMMITS");
+        }
+        queue.model.clear();
+        queue.runFor(900);
+        assertThat(rule(queue)).isEqualTo("MESSAGES_FAIL");
+    }
+}

@@ -1,0 +1,36 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.ra.check;
+
+import io.github.backstop.port.check.ChannelLimits;
+import io.github.backstop.port.check.ChannelUse;
+import io.github.backstop.port.check.Finding;
+import io.github.backstop.port.check.NodeId;
+import io.github.backstop.port.check.ServerReport;
+
+/** What the console asks of a port for {@code backstop check}, as {@code io.github.backstop:type=Check,name="..."}. */
+public interface CheckMXBean {
+
+    /** Returns the rows of the {@link Finding}s about the port alone. Asks the queue manager. */
+    String[][] checkPort();
+
+    /** Reads the server's set-up once, and returns the rows of a {@link ServerReport} for ports of this adapter. */
+    String[][] checkServer(String[] ports);
+
+    /** Tells the copies of the adapter on a server apart, each of which can check only its own ports. */
+    String getAdapterId();
+
+    /** For consoles up to 0.10.0: the rows of the findings about the port and its server. */
+    String[][] check();
+
+    /** Names the port's queue with its queue manager; empty for a topic or another provider. */
+    String getQueue();
+
+    /** Returns the row of the port's {@link ChannelUse}; empty if it has no channel. Needs no network. */
+    String[] channelUse();
+
+    /** Returns the row of its channel's {@link ChannelLimits}. Asks the queue manager. */
+    String[] channelLimits();
+
+    /** For consoles up to 0.10.0: the row of its server's {@link NodeId}; empty if that has none. */
+    String[] nodeId();
+}

@@ -1,0 +1,50 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.ra.check;
+
+import com.ibm.mq.MQException;
+import io.github.backstop.connector.authority.Authority;
+import io.github.backstop.connector.authority.AuthorityProbe;
+import io.github.backstop.connector.authority.Feature;
+import io.github.backstop.connector.authority.Grantee;
+import io.github.backstop.connector.authority.Resource;
+import io.github.backstop.port.check.Finding;
+import io.github.backstop.port.check.Rule;
+import io.github.backstop.port.status.SubscriptionQueues;
+import io.github.backstop.ra.mq.MqConnections;
+import io.github.backstop.ra.mq.MqFailure;
+import java.util.List;
+import java.util.Set;
+
+/** Notes what keeps operators from a subscription's queue. The port delivers all the same. */
+public final class SubscriptionFindings {
+
+    private SubscriptionFindings() { }
+
+    public static List<Finding> of(String subject, MqConnections connections, SubscriptionQueues queues) {
+        if (!queues.problem().isEmpty()) {
+            return List.of(Rule.SUBSCRIPTION_ACCESS.of(subject, queues.problem(),
+                    "check again after the port's next start"));
+        }
+        try {
+            return queues.queue().isEmpty() ? List.of() : grants(subject, connections, queues.queue());
+        } catch (MQException e) {
+            return List.of(Rule.NO_ANSWER.of(subject, "its subscription's queue was not checked: "
+                    + MqFailure.of(e).text(), "run backstop doctor with the port's connection and user"));
+        }
+    }
+
+    private static List<Finding> grants(String subject, MqConnections connections, String queue) throws MQException {
+        Resource resource = Resource.DURABLE_QUEUE;
+        Set<Authority> needed = Feature.SUBSCRIPTION_ACTIONS.on(resource);
+        Set<Authority> missing = connections.side("")
+                .call(manager -> new AuthorityProbe(manager, resource, queue).missing(needed));
+        if (missing.isEmpty()) {
+            return List.of();
+        }
+        String lost = missing.contains(Authority.INQ) ? "see its depths or act on its publications"
+                : "use every action on its publications, such as Resend";
+        Grantee user = Grantee.user(connections.user().isBlank() ? "<MCAUSER of the channel>" : connections.user());
+        return List.of(Rule.SUBSCRIPTION_ACCESS.of(subject, "its user lacks " + Authority.list(missing) + " on the "
+                + "subscription's queue, so operators cannot " + lost, user.grant(resource, queue, needed)));
+    }
+}

@@ -1,3 +1,0 @@
-// SPDX-License-Identifier: Apache-2.0
-/** Log messages. */
-package io.github.backstop.ra.log;

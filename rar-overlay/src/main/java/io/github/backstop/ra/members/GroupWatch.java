@@ -1,0 +1,62 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.ra.members;
+
+import io.github.backstop.port.message.QueueSample;
+import io.github.backstop.port.message.WatchedQueues;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+
+/** The queue watches of all members of a group, which come and go with them. Thread safe. */
+final class GroupWatch implements WatchedQueues {
+    /** One member's watch, which is running. */
+    record Running(WatchedQueues queues, Runnable stop) { }
+
+    private final Roster roster;
+    private final Function<Member, Running> start;
+
+    // guarded by this
+    private final Map<Member, Running> watches = new LinkedHashMap<>();
+    private boolean closed;
+
+    GroupWatch(Roster roster, Function<Member, Running> start) {
+        this.roster = roster;
+        this.start = start;
+        roster.afterEachSurvey(this::followRoster);
+    }
+
+    private synchronized void followRoster() {
+        List<Member> members = closed ? List.of() : roster.members();
+        List.copyOf(watches.keySet()).stream().filter(member -> !members.contains(member))
+                .forEach(member -> watches.remove(member).stop().run());
+        members.forEach(member -> watches.computeIfAbsent(member, start));
+    }
+
+    private synchronized List<WatchedQueues> all() {
+        return watches.values().stream().map(Running::queues).toList();
+    }
+
+    @Override
+    public List<QueueSample> samples() {
+        return all().stream().flatMap(watch -> watch.samples().stream()).toList();
+    }
+
+    @Override
+    public void refresh(Duration maxAge, Duration wait) {
+        List<WatchedQueues> all = all();
+        all.forEach(watch -> watch.refresh(maxAge, Duration.ZERO)); // so that the polls run side by side
+        all.forEach(watch -> watch.refresh(maxAge, wait));
+    }
+
+    @Override
+    public String advice() {
+        return all().stream().map(WatchedQueues::advice).filter(advice -> !advice.isEmpty()).findFirst().orElse("");
+    }
+
+    synchronized void close() {
+        closed = true;
+        followRoster();
+    }
+}

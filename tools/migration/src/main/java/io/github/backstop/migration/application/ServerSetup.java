@@ -1,0 +1,22 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.migration.application;
+
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * What a new server gets besides its resources.
+ *
+ * @param timeouts   of a transaction in seconds, for the servers whose setting is written
+ * @param production whether the ports get the profile of that name
+ * @param edits      of the input's own files, for the same kind of server
+ */
+public record ServerSetup(ServerRuntime runtime, Map<TargetServer, Integer> timeouts, boolean production,
+                          Optional<ConfigEditor.Edits> edits) {
+
+    public static final ServerSetup NONE = new ServerSetup(ServerRuntime.NONE, Map.of(), false, Optional.empty());
+
+    public Optional<Integer> timeout(TargetServer server) {
+        return Optional.ofNullable(timeouts.get(server));
+    }
+}
