@@ -83,7 +83,7 @@ def key(change: str) -> str:
         return words[2].removeprefix("backstop.")
     if words[0] == "route":
         return words[2].removeprefix("/")
-    if member := re.search(r"([\w]+)(\(.*\))?:[A-Z_]+$", change):
+    if member := re.search(r"([\w]+)(\(.*\)|\])?:[A-Z_]+$", change):
         return member[1]
     return words[-1]
 

@@ -25,6 +25,8 @@ def adapter_properties(descriptor: str) -> set[str]:
 
 
 def spring_properties(metadata: str) -> set[str]:
+    """Users write the constants of Backstop's enums, and never their packages."""
+    metadata = re.sub(r"io\.github\.backstop[a-z.]*\.", "", metadata)
     return {f"Spring property {entry['name']} {entry['type']} {entry.get('defaultValue', '')}".strip()
             for entry in json.loads(metadata)["properties"]}
 

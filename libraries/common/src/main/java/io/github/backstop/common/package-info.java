@@ -1,3 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Internal: may change in any release. The settings that a server gives the adapter and the console. */
+/**
+ * What every part of Backstop needs from its JVM and its server: settings, threads, and the memory of refused logins.
+ */
 package io.github.backstop.common;

@@ -1,3 +1,3 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Internal: may change in any release. What a port measures about its deliveries. */
+/** One running port: its state under one lock, and its starts, stops and pauses. */
 package io.github.backstop.runtime;

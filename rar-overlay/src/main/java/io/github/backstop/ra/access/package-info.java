@@ -1,3 +1,3 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Lets the console scan, read and move messages on IBM MQ through JMX. See console/README.md. */
+/** The operators' actions on IBM MQ: scanning, reading and moving messages through JMX. */
 package io.github.backstop.ra.access;

@@ -1,3 +1,3 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Internal: may change in any release. Answers {@code backstop check} for a port. */
+/** Answers {@code backstop check} for a port and its server. */
 package io.github.backstop.ra.check;

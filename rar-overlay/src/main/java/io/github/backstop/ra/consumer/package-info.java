@@ -1,3 +1,3 @@
 // SPDX-License-Identifier: Apache-2.0
-/** The port's own connection consumer: it marks messages by browsing, and lets sessions get them one by one. */
+/** The three ways to consume from IBM MQ: IBM's connection consumer, Backstop's own, and receiving without ASF. */
 package io.github.backstop.ra.consumer;

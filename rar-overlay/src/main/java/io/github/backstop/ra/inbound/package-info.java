@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * What the three consumers on IBM MQ share: the delivery loop, its sessions, and the handling of poison messages. The
- * consumers are in {@code asf}, {@code consumer} and {@code nonasf}.
+ * What the three consumers in {@code ra.consumer} share: the delivery loop, its sessions, and the handling of poison
+ * messages.
  */
 package io.github.backstop.ra.inbound;

@@ -1,3 +1,3 @@
 // SPDX-License-Identifier: Apache-2.0
-/** What JMX shows of the queue managers that one port reads. */
+/** The queue managers of a group that one port reads, and what JMX shows of them. */
 package io.github.backstop.ra.members;

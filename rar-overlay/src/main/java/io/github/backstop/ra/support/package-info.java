@@ -1,3 +1,3 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Ids that the adapter makes up. */
+/** The adapter's log lines, threads, ids and class loaders. */
 package io.github.backstop.ra.support;

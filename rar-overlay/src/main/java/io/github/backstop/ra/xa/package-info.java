@@ -1,3 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Finishes the transaction branches that a broken connection has interrupted. */
+/**
+ * Transaction branches: refuses those that the server cannot recover, and finishes those that a broken connection has
+ * interrupted.
+ */
 package io.github.backstop.ra.xa;

@@ -1,3 +1,3 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Internal: may change in any release. Log lines with an id. */
+/** Log lines with an id, and the escaping that keeps foreign text from forging one. */
 package io.github.backstop.common.log;

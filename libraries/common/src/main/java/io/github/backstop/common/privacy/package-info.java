@@ -1,3 +1,3 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Internal: may change in any release. The administrator's rules for confidential data. */
+/** The administrator's rules for confidential data, and what a viewer may not read. */
 package io.github.backstop.common.privacy;

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.fleet.member;
 
+import io.github.backstop.platform.recovery.RefusedPrepares;
 import io.github.backstop.port.status.PortStatus;
-import io.github.backstop.port.status.StopWording;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -166,7 +166,8 @@ public final class SimulatedPort implements SimulatedPortMXBean {
         show("STOPPED", "STOPPED", "START");
         status.put("stoppedBy", by);
         if (cannotRecover) {
-            status.putAll(Map.of("stoppedBy", "CONFIGURATION", PortStatus.PLAIN_REASON, StopWording.CANNOT_RECOVER));
+            status.putAll(Map.of("stoppedBy", "CONFIGURATION", PortStatus.PLAIN_REASON,
+                    RefusedPrepares.CANNOT_RECOVER));
         }
     }
 

@@ -1,3 +1,3 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Internal: may change in any release. How the adapter and the interceptor log in to another provider. */
+/** Moves a message by sending a copy with JMS, for wrapped adapters and the interceptor. */
 package io.github.backstop.requeue.jms;

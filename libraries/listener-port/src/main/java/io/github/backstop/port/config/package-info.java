@@ -1,6 +1,3 @@
 // SPDX-License-Identifier: Apache-2.0
-/**
- * What can be set on a port: one property table, checked values, and where each came from. Other modules describe their
- * own properties with the same types.
- */
+/** What can be set on a port, and the checked settings that result. */
 package io.github.backstop.port.config;

@@ -1,3 +1,3 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Groups failed messages by cause, whether they are retrying or have been moved. */
+/** What failed, why and where: a delivery's exception, its group by cause, and the message's origin. */
 package io.github.backstop.port.failure;

@@ -1,3 +1,3 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Internal: may change in any release. What adapter and console tell each other about ports that do not run. */
+/** What a port hands to the journal, and the fleet's stops that it reads from there. */
 package io.github.backstop.port.journal;

@@ -1,3 +1,3 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Internal: may change in any release. What keeps a port from starting, for the adapter and for every tool. */
+/** What keeps a port from starting, for the adapter and for every tool. */
 package io.github.backstop.port.rules;

@@ -1,3 +1,3 @@
 // SPDX-License-Identifier: Apache-2.0
-/** The IBM MQ authorities that each feature needs, and the commands that grant them. Internal: it may change freely. */
+/** The IBM MQ authorities that each feature needs, and the commands that grant them. */
 package io.github.backstop.connector.authority;

@@ -1,3 +1,3 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Internal to Backstop; may change in any release. */
+/** Helpers of the formats that other modules share: code pages, cutting text, and the build's version. */
 package io.github.backstop.formats.internal;

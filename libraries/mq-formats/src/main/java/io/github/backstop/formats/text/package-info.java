@@ -1,3 +1,3 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Internal to Backstop. These classes may change in any release. */
+/** Reads the text files that users write. */
 package io.github.backstop.formats.text;

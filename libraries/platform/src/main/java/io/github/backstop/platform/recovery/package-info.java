@@ -1,3 +1,3 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Internal: may change in any release. What a port and Backstop's XA data sources tell each other. */
+/** What the adapter and Backstop's XA data sources share about a server's recovery from a crash. */
 package io.github.backstop.platform.recovery;

@@ -1,3 +1,3 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Internal: what a port knows of failed messages, and what it decides from that. It may change in any release. */
+/** What a running port remembers of failed messages, as evidence for {@code port.verdict}. */
 package io.github.backstop.runtime.retry;

@@ -1,3 +1,3 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Internal, and free to change: what the administered objects that extend IBM's destinations have in common. */
+/** The options of a queue or topic. Serialized destinations name a class of this package, so it keeps its name. */
 package io.github.backstop.ra.internal.destination;

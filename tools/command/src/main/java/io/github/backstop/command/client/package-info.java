@@ -1,3 +1,3 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Puts IBM's client into archives. Internal to Backstop; may change in any release. */
+/** Puts IBM's client into archives. */
 package io.github.backstop.command.client;

@@ -1,3 +1,3 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Internal: what the migration's packages share about an application's code. It may change in any release. */
+/** Reads an application's code and descriptors, and edits other servers' files. */
 package io.github.backstop.migration.application;
