@@ -11,7 +11,6 @@ import io.github.backstop.console.api.http.ProgressHeaders;
 import io.github.backstop.console.api.http.ValueRule;
 import io.github.backstop.console.api.model.Message;
 import io.github.backstop.console.text.InvalidRequestException;
-import io.github.backstop.console.text.Wording;
 import io.github.backstop.fleet.member.CommandOutcome;
 import io.github.backstop.fleet.member.Fleet;
 import io.github.backstop.fleet.member.FleetServer;

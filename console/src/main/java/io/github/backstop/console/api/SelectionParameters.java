@@ -8,7 +8,6 @@ import io.github.backstop.console.api.http.ValueRule;
 import io.github.backstop.console.failures.MessageQuery;
 import io.github.backstop.console.failures.Selection;
 import io.github.backstop.console.text.InvalidRequestException;
-import io.github.backstop.console.text.Wording;
 import io.github.backstop.fleet.member.Fleet;
 import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.QueryParam;

@@ -13,7 +13,6 @@ import io.github.backstop.console.api.model.Waiting;
 import io.github.backstop.console.retrying.RetryingMessages;
 import io.github.backstop.console.security.Caller;
 import io.github.backstop.console.text.InvalidRequestException;
-import io.github.backstop.console.text.Wording;
 import io.github.backstop.fleet.member.Fleet;
 import io.github.backstop.fleet.ports.WaitingList;
 import jakarta.enterprise.context.RequestScoped;

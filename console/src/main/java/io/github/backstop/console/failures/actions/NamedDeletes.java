@@ -10,7 +10,6 @@ import io.github.backstop.console.failures.NoTrashException;
 import io.github.backstop.console.failures.QueueRange;
 import io.github.backstop.console.failures.Requester;
 import io.github.backstop.console.text.RefusedRequestException;
-import io.github.backstop.console.text.Wording;
 import io.github.backstop.fleet.ports.MemberView;
 import io.github.backstop.fleet.ports.NoSuchPortException;
 import io.github.backstop.fleet.ports.PortRefusedException;

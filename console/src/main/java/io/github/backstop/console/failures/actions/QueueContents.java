@@ -17,7 +17,6 @@ import io.github.backstop.console.failures.query.SelectedMessages;
 import io.github.backstop.console.failures.query.Selector;
 import io.github.backstop.console.privacy.Originals;
 import io.github.backstop.console.text.InvalidRequestException;
-import io.github.backstop.console.text.Wording;
 import io.github.backstop.fleet.journal.Journal;
 import io.github.backstop.fleet.journal.MessageKey;
 import io.github.backstop.fleet.ports.PortRefusedException;

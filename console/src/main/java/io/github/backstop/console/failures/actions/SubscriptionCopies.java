@@ -5,7 +5,6 @@ import static io.github.backstop.console.text.Wording.parameter;
 
 import io.github.backstop.console.failures.index.IndexedMessage;
 import io.github.backstop.console.text.RefusedRequestException;
-import io.github.backstop.console.text.Wording;
 import io.github.backstop.fleet.journal.MessageKey;
 import java.util.HashMap;
 import java.util.Map;

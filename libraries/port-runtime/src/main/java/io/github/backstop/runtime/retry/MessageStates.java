@@ -202,9 +202,8 @@ public final class MessageStates {
     /** Schedules a move that applies only from the present backout count on, so that a resent message stays. */
     synchronized void moveAtPresentCount(String key, Verdict.Move move) {
         Entry entry = touch(key);
-        int count = entry.seen.backoutCount();
-        scheduleMove(key, entry.seen.onlyBrowsed ? count : Math.min(count, Math.max(1, entry.count.providerCount())),
-                move);
+        int most = entry.seen.onlyBrowsed ? Integer.MAX_VALUE : Math.max(1, entry.count.providerCount());
+        scheduleMove(key, Math.min(entry.seen.backoutCount(), most), move);
     }
 
     synchronized void scheduleMove(String key, int afterDelivery, Verdict.Move move) {
