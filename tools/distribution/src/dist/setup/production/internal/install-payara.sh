@@ -17,10 +17,11 @@ use_aliases() {
   done
 }
 
-# Writes the variables that stand inside a text or in a bean's descriptor, where no alias can.
+# Writes the variables that have no alias, or also stand inside a text or in a bean's descriptor, where no alias can.
 list_other_variables() {
   for name in $names; do
-    if find "$work/commands.sh" "$output" \( -name commands.sh -o -name '*.xml' \) -type f \
+    if ! has "$stored OPERATOR_PASSWORD" " $name( |\$)" ||
+        find "$work/commands.sh" "$output" \( -name commands.sh -o -name '*.xml' \) -type f \
         -exec grep -lE "\\\$\\{ENV\\\\?=$name}" {} + | grep -q .; then
       export_line "$name"
     fi

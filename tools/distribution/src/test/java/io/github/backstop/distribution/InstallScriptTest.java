@@ -58,6 +58,16 @@ class InstallScriptTest {
     }
 
     @Test
+    void aVariableThatOnlyTheConsoleReadsLastsToo() throws Exception {
+        domain.append(SECRETS, "BACKSTOP_WEBHOOK_URL='https://chat.example/hook-secret'\n");
+
+        install("payara", 0);
+
+        assertThat(domain.shell(". ./" + ASENV + "; printenv BACKSTOP_WEBHOOK_URL | cut -d/ -f3", 0))
+                .isEqualTo("chat.example\n");
+    }
+
+    @Test
     void aLaterRunReplacesOnlyWhatHasChanged() throws Exception {
         install("payara", 0);
         String asenv = domain.read(ASENV);
