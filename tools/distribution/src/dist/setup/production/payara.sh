@@ -62,11 +62,15 @@ done
 
 back_up "$config/domain.xml" "$config/domain-passwords" "$config/backstop.metrics.token" "$config/backstop.webhook.url"
 
-if ! grep -qF -e "$mark" -e ENV=MQ_ADDRESSES "$config/domain.xml"; then
-  # The trial's bean would consume the production queue's messages. After the first run, it is there on purpose.
-  ! has "$applications" '^sample ' || asadmin undeploy sample
-  # Later, a new node id could hide transactions from recovery.
-  grep -q 'name=.xa-servername' "$config/domain.xml" || asadmin set "$node_id"
+first_run=true
+! grep -qF -e "$mark" -e ENV=MQ_ADDRESSES "$config/domain.xml" || first_run=false
+# The trial's bean would consume the production queue's messages. After the first run, it is there on purpose.
+if $first_run && has "$applications" '^sample '; then
+  asadmin undeploy sample
+fi
+# A new node id could hide transactions from recovery.
+if ! $first_run || grep -q 'name=.xa-servername' "$config/domain.xml"; then
+  assignments=$(printf '%s\n' "$assignments" | sed '/\.xa-servername=/d')
 fi
 grep -q '<resource-adapter-config.*"backstop"' "$config/domain.xml" || asadmin create-resource-adapter-config backstop
 

@@ -50,8 +50,8 @@ class PayaraNodeIdIT extends PayaraRecoveryContract {
 
     private void builtInPoolsCauseNoWaitAfterAnIdleKill() throws Exception {
         traffic.killWhenIdle(server);
-        shop.change("payara/glassfish/domains/domain1/config/domain.xml", "</transaction-service>",
-                "<property name='xa-servername' value='new-host'/></transaction-service>");
+        shop.change("payara/glassfish/domains/domain1/config/domain.xml",
+                "${com.sun.aas.hostName}${com.sun.aas.instanceRoot}", "new-host");
         server.start().awaitOutput("startup time");
         assertGoesOnAs("new-host");
     }

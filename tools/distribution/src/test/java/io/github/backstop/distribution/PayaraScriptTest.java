@@ -66,7 +66,7 @@ class PayaraScriptTest {
 
         assertThat(domain.read("commands").lines()).filteredOn(line -> line.contains("xa-servername"))
                 .hasSize(hasOne ? 0 : 1)
-                .allMatch(line -> line.endsWith("=${com.sun.aas.hostName}${com.sun.aas.instanceRoot}"));
+                .allMatch(line -> line.contains("=${com.sun.aas.hostName}${com.sun.aas.instanceRoot}"));
     }
 
     @Test
