@@ -54,8 +54,8 @@ class ProductionPageIT {
         site.write(withOwnPassword(Distribution.read(site, keys)), keys);
         chat = new Chat();
         setTheOptionalVariables();
-        queueManager = shell("qmgr", withOwnPassword(page("sh examples", "echo mq-secret", "BACKSTOP_KEY_STORE"))).start()
-                .awaitOutput("listening on");
+        queueManager = shell("qmgr", withOwnPassword(page("sh examples", "echo mq-secret", "BACKSTOP_KEY_STORE")))
+                .start().awaitOutput("listening on");
     }
 
     private static String withOwnPassword(String script) {
