@@ -93,7 +93,7 @@ public final class ArchiveConverter {
     }
 
     private static String topLevel(String entry) {
-        return RenamedSources.topLevel(entry.substring(prefix(entry).length()));
+        return RenamedSources.topLevel(Relocation.original(entry.substring(prefix(entry).length())));
     }
 
     private static String prefix(String entry) {
@@ -120,8 +120,7 @@ public final class ArchiveConverter {
             } else if (Zip.isArchive(name)) {
                 entries.put(name, libraries.containsKey(name) ? content : rewrite(content));
             } else if (name.endsWith(".class") && ownClasses.contains(topLevel(name))) {
-                compiled.getOrDefault(topLevel(name), Map.of())
-                        .forEach((file, bytes) -> entries.put(prefix(name) + file, bytes));
+                putCompiled(name, entries);
             } else if (name.matches("(?!META-INF/maven/).*(\\.xml|\\.properties|META-INF/services/.+)")) {
                 // one character for each byte, so that text in any encoding is kept
                 String text = JavaxNames.inDescriptor(new String(content, StandardCharsets.ISO_8859_1));
@@ -131,5 +130,15 @@ public final class ArchiveConverter {
             }
         }
         return Zip.write(entries);
+    }
+
+    private void putCompiled(String name, Map<String, byte[]> entries) {
+        compiled.getOrDefault(topLevel(name), Map.of()).forEach((file, bytes) -> {
+            if (Relocation.isInInterceptor(name)) {
+                entries.computeIfAbsent(Relocation.ofName(file), absent -> Relocation.ofClass(bytes));
+            } else {
+                entries.put(prefix(name) + file, bytes);
+            }
+        });
     }
 }

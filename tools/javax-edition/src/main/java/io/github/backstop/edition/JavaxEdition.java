@@ -22,6 +22,7 @@ public final class JavaxEdition {
     private static final Map<String, String> ARCHIVES = Map.of(
             "rar-overlay/target/backstop.rar", "backstop-javax.rar",
             "console/target/backstop-console.war", "backstop-javax-console.war",
+            "ejb-module/target/backstop-ejb-module.jar", "backstop-javax-ejb-module.jar",
             "ear/target/backstop.ear", "backstop-javax.ear",
             "ear/target/backstop-no-rar.ear", "backstop-javax-no-rar.ear",
             "examples/sample-bean/target/sample.jar", "sample.jar");
@@ -42,8 +43,6 @@ public final class JavaxEdition {
         ArchiveConverter.convert(targets, new RenamedSources(sourceRoots(project), classPath, JAVA_RELEASE),
                 Path.of(args[2]), work);
 
-        Files.write(deploy.resolve("backstop-javax-ejb-module.jar"),
-                merge("", ownJars(deploy.resolve("backstop-javax-no-rar.ear"))));
         List<byte[]> tool = new ArrayList<>(ownJars(deploy.resolve("backstop-javax.rar")));
         tool.add(Files.readAllBytes(builder));
         Files.write(Files.createDirectories(Path.of(args[1], "lib")).resolve("backstop-javax-overlay.jar"), merge(
