@@ -24,7 +24,9 @@ final class ArtemisLimit {
     private static final String MANAGEMENT = "activemq.management";
     private static final String HELPER = "org.apache.activemq.artemis.api.jms.management.JMSManagementHelper";
     private static final Pattern ATTEMPTS = Pattern.compile("maxDeliveryAttempts\\\\*\"\\s*:\\s*(-?\\d+)");
-    private static final Pattern DEAD_LETTERS = Pattern.compile("deadLetterAddress\\\\*\"\\s*:\\s*\\\\*\"([^\"\\\\]+)");
+    /** Older brokers, such as that of WildFly 26, call it DLA. */
+    private static final Pattern DEAD_LETTERS =
+            Pattern.compile("\"(?:deadLetterAddress|DLA)\\\\*\"\\s*:\\s*\\\\*\"([^\"\\\\]+)");
     private static final Pattern CREATES = Pattern.compile("autoCreateDeadLetterResources\\\\*\"\\s*:\\s*true");
     private static final int DEFAULT = 10;
     private static final long LONGEST_MILLIS = 10_000;

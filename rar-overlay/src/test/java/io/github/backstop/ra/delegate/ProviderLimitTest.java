@@ -132,6 +132,15 @@ class ProviderLimitTest {
     }
 
     @Test
+    void anOlderArtemisHasAnotherNameForItsDeadLetterAddress() {
+        String answer = "[\"{\\\"DLA\\\":\\\"%s\\\",\\\"maxDeliveryAttempts\\\":10}\"]";
+
+        assertThatCode(() -> check(artemis(answer.formatted("DLQ")), "maximumRetries", "3")).doesNotThrowAnyException();
+        assertThatThrownBy(() -> check(artemis(answer.formatted("NO.QUEUE")), "maximumRetries", "3"))
+                .hasMessageContaining("drops a message after delivery 10");
+    }
+
+    @Test
     void itsDefaultIsWarnedOfWhereItCouldNotBeAsked() {
         check(ArtemisLimit.of(null, "Q"), "backoutThreshold", "9");
         assertThat(log.lines()).isEmpty();
