@@ -7,28 +7,33 @@ import static org.awaitility.Awaitility.await;
 import io.github.backstop.port.management.ListenerPortMXBean;
 import io.github.backstop.ra.outbound.BackstopManagedConnectionFactory;
 import io.github.backstop.ra.server.TestBean;
+import jakarta.jms.Connection;
 import jakarta.jms.ConnectionFactory;
 import jakarta.jms.JMSContext;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
+import jakarta.jms.Session;
 import jakarta.resource.ResourceException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A bean replies on a transacted session that it keeps, and that does not join the delivery's transaction. */
+/** A bean replies on a transacted session that does not join the delivery's transaction. */
 @Tag("client")
 class TransactedReplyTest {
     private final Site site = new Site(ReplyingSite.QUEUES);
+    private ConnectionFactory factory;
     private JMSContext kept;
 
     @BeforeEach
     void connect() throws ResourceException {
         BackstopManagedConnectionFactory managed = new BackstopManagedConnectionFactory();
         managed.setResourceAdapter(site.adapter());
-        kept = ((ConnectionFactory) managed.createConnectionFactory()).createContext(JMSContext.SESSION_TRANSACTED);
+        factory = (ConnectionFactory) managed.createConnectionFactory();
+        kept = factory.createContext(JMSContext.SESSION_TRANSACTED);
     }
 
     @AfterEach
@@ -63,7 +68,39 @@ class TransactedReplyTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void aBeanThatNeverCommitsKeepsItsRequestAndThePortSaysWhy(boolean containerTransaction) throws Exception {
-        ListenerPortMXBean port = start(containerTransaction, (request, transaction) -> reply(request));
+        assertKeepsItsRequest(start(containerTransaction, (request, transaction) -> reply(request)));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void soDoesOneThatIgnoresTheExceptionOfItsClose(boolean containerTransaction) throws Exception {
+        assertKeepsItsRequest(start(containerTransaction, (request, transaction) -> replyAndClose(false)));
+    }
+
+    @Test
+    void aBeanMayWithdrawItsReplyByARollback() throws Exception {
+        ListenerPortMXBean port = start(false, (request, transaction) -> replyAndClose(true));
+        site.send("order");
+
+        await().until(() -> port.getCommitted() == 1);
+        assertThat(site.depth("OUT")).isZero();
+    }
+
+    private void replyAndClose(boolean rollsBack) throws JMSException {
+        Connection connection = factory.createConnection();
+        Session session = connection.createSession(true, Session.SESSION_TRANSACTED);
+        session.createProducer(session.createQueue("OUT")).send(session.createTextMessage("reply"));
+        if (rollsBack) {
+            session.rollback();
+        }
+        try {
+            connection.close();
+        } catch (JMSException ignored) {
+            // as most beans do
+        }
+    }
+
+    private void assertKeepsItsRequest(ListenerPortMXBean port) throws Exception {
         site.send("order");
 
         await().until(() -> port.getState().equals("STOPPED") || port.getCommitted() > 0);
