@@ -72,6 +72,9 @@ public final class SecurityProperties {
 
     public static final PropertyTable TABLE = TLS_TABLE.and(EXIT_TABLE);
 
+    private static final String ANY_CERTIFICATE = "a host with any public certificate would get the login and the "
+            + "messages; set sslPeerName to the queue manager's name, such as CN=QM1, or set sslTrustStore";
+
     private SecurityProperties() { }
 
     /** Returns the security properties that differ from their defaults. */
@@ -102,9 +105,13 @@ public final class SecurityProperties {
                     + "sslKeyStore, sslTrustStore and sslSocketFactory");
         }
         if (acceptsAnyPublicCertificate(values)) {
-            refuse(values, List.of(CIPHER_SUITE), "a host with any public certificate would get the login and the "
-                    + "messages; set sslPeerName to the queue manager's name, such as CN=QM1, or set sslTrustStore");
+            refuse(values, List.of(CIPHER_SUITE), ANY_CERTIFICATE);
         }
+    }
+
+    /** Returns whether TLS was refused only because it would trust any public certificate. */
+    public static boolean isForAnyCertificate(InvalidPropertyException refusal) {
+        return ANY_CERTIFICATE.equals(refusal.allowed());
     }
 
     /** IBM's client does not compare the host name with the certificate, and the JVM trusts every public CA. */

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import com.ibm.mq.jakarta.jms.MQConnectionFactory;
 import io.github.backstop.ra.server.Ports;
 import jakarta.jms.ConnectionFactory;
 import jakarta.jms.JMSContext;
@@ -153,6 +154,36 @@ class StarterAloneTest {
 
         site.start(Map.of("backstop.profile", "production", CONSERVATIVE, "true"), AdoptionTest.WithExecutor.class);
         assertThat(site.logged("BSTP4310W")).singleElement().asString().contains("task executor");
+    }
+
+    /** Spring's container would make the same connection, and take the port's retries and stops away. */
+    @ParameterizedTest
+    @ValueSource(strings = {"", "true", "false"})
+    void tlsThatTrustsAnyPublicCertificateFailsTheStart(String conservative) {
+        assertThatThrownBy(() -> site.start(withTls(), Map.of(CONSERVATIVE, conservative), Simple.class))
+                .hasStackTraceContaining("any public certificate").hasStackTraceContaining("sslPeerName");
+    }
+
+    @Test
+    void withAPeerNameTheListenerGetsItsPort() throws JMSException {
+        MQConnectionFactory factory = withTls();
+        factory.setSSLPeerName("CN=QM1");
+        site.start(factory, Map.of(), Simple.class);
+
+        assertThat(Ports.exists("orders")).isTrue();
+    }
+
+    @Test
+    void aListenerThatStaysOnSpringAnywayNeedsNoPeerName() {
+        site.start(withTls(), Map.of(CONSERVATIVE, "true"), AdoptionTest.WithExecutor.class);
+
+        assertThat(site.logged("BSTP4310W")).singleElement().asString().contains("task executor");
+    }
+
+    private MQConnectionFactory withTls() {
+        MQConnectionFactory factory = Site.factory(site.queueManager.port());
+        factory.setSSLCipherSuite("*TLS13ORHIGHER");
+        return factory;
     }
 
     @ParameterizedTest
