@@ -66,6 +66,18 @@ class OneHistoryTest extends Incident {
     }
 
     @Test
+    void aTextThatIsOnlyAsLongAsTheEndOfAnIdActs() throws Exception {
+        String number = "ORD-2027-0004711";
+        backedOut();
+        sender.put("BOQ", Sender.jms("ORDERS", "", "order " + number));
+
+        run(request(Action.DELETE, new Selection.Matching(MessageQuery.ALL.withContent("", "", number),
+                Optional.empty()), ""));
+
+        assertThat(depth("BOQ")).isEqualTo(2);
+    }
+
+    @Test
     @Tag("slow")
     void aLongerIdStillFindsItsMessageAfterAMoveButNoLongerActs() throws Exception {
         FailedMessage before = backedOut();
