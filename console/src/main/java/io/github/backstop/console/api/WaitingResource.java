@@ -15,6 +15,7 @@ import io.github.backstop.console.security.Caller;
 import io.github.backstop.console.text.InvalidRequestException;
 import io.github.backstop.fleet.member.Fleet;
 import io.github.backstop.fleet.ports.WaitingList;
+import io.github.backstop.port.failure.IdSearch;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.servlet.http.HttpServletRequest;
@@ -99,7 +100,12 @@ public class WaitingResource {
                     new RetryingMessages(fleet).endWait(port, server, cause,
                             Objects.requireNonNullElse(asOf, Instant.ofEpochMilli(Long.MAX_VALUE)), move, operator));
         }
-        String message = MessageIds.of(required("id", id));
+        // A port knows its retrying messages by MsgId. Another with that id can be retried early, but not be moved.
+        if (IdSearch.hasQualifier(required("id", id)) && move) {
+            throw new InvalidRequestException("A port cannot move a message by its long id. Use the action move, or "
+                    + "give the id %s", IdSearch.whole(id));
+        }
+        String message = IdSearch.whole(id);
         return new PortAudit(request, port, verb + " waiting message " + message).run(operator -> {
             if (move) {
                 fleet.portsOf(server, port).moveWaiting(port, message, operator);

@@ -73,7 +73,10 @@ class AllQueuesSearchTest extends Incident {
         assertThat(search("LP.STOPS", ScatteredOrder.NUMBER, OPERATOR).others()).extracting(SearchHit::state)
                 .containsExactly(Whereabouts.STOPPING_PORT, Whereabouts.WAITING);
 
-        assertThat(List.of("/retry-waiting?port=LP.RETRIES&id=" + hits.get(Whereabouts.RETRYING).id(),
+        String retrying = hits.get(Whereabouts.RETRYING).id();
+        assertThat(console.send("POST /move-waiting?port=LP.RETRIES&id=" + retrying)).startsWith("400")
+                .contains("give the id " + IdSearch.whole(retrying));
+        assertThat(List.of("/retry-waiting?port=LP.RETRIES&id=" + retrying,
                 "/ports/LP.STOPS/messages/" + hits.get(Whereabouts.WAITING).id() + "/move",
                 "/jobs/" + hits.get(Whereabouts.IN_TRASH).job() + "/undo"))
                 .allSatisfy(action -> assertThat(console.send("POST " + action)).startsWith("200"));
@@ -184,6 +187,20 @@ class AllQueuesSearchTest extends Incident {
         rules.set("mask card-numbers\nhide port LP.REFUNDS");
         assertThat(search("4111111111111111").others()).isEmpty();
         assertThat(search("ORD-1").others()).extracting(SearchHit::port).containsExactly("LP.ORDERS");
+    }
+
+    /** As after a delete by a server with another journal. */
+    @Test
+    void aMessageThatNoJobKeepsBelongsToThePortOnlyOnItsOwnTrash() throws Exception {
+        stoppedPort("ORDERS");
+        sender.put("ORDERS.TRASH", Sender.text("ORD-1"));
+        sender.put("OTHER", Sender.text("ORD-1"));
+
+        assertThat(search("LP.ORDERS", "ORD-1", OPERATOR).others()).singleElement().extracting(SearchHit::next)
+                .asString().startsWith("No job is known");
+        System.setProperty(TRASH_QUEUE, "OTHER");
+        assertThat(search("LP.ORDERS", "ORD-1", OPERATOR).others()).isEmpty();
+        assertThat(search("ORD-1").others()).extracting(SearchHit::queue).containsExactly("OTHER");
     }
 
     @Test

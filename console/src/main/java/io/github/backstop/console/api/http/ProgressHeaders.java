@@ -137,7 +137,7 @@ public final class ProgressHeaders {
     private static String commands(SearchHit.Whereabouts state) {
         return switch (state) {
             case STOPPING_PORT, WAITING -> "On an input queue: backstop message|move|skip|delete PORT ID";
-            case RETRYING -> "Retrying: backstop message|retry-waiting|move-waiting|delete PORT ID";
+            case RETRYING -> "Retrying: backstop message|retry-waiting|move|delete PORT ID";
             case BACKED_OUT, DEAD_LETTER ->
                     "Backed out or dead letter: backstop failed-message|resend-failed|move-failed|delete-failed ID";
             case IN_TRASH -> "In the trash: backstop job|job-undo|job-original JOB";

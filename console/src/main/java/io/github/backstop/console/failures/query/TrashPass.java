@@ -10,11 +10,13 @@ import io.github.backstop.fleet.queues.PortQueues;
 import io.github.backstop.fleet.queues.QueueSession;
 import io.github.backstop.fleet.queues.ScannedMessage;
 import io.github.backstop.fleet.queues.SessionGroup;
+import io.github.backstop.port.failure.TrashName;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
-/** Searches a trash queue. All ports may share one, so only a message's job tells whose it is. */
+/** Searches a trash queue. All ports may share one, and then only a message's job tells whose it is. */
 final class TrashPass extends QueuePass {
     private final TrashContents trash;
     /** Other sessions than this pass's, because a look-up moves the cursor. */
@@ -39,7 +41,7 @@ final class TrashPass extends QueuePass {
         Map<String, Keeper> keepers = keepers(candidates);
         for (ScannedMessage message : candidates) {
             Optional<Keeper> keeper = Optional.ofNullable(keepers.get(message.name()));
-            if (ofOnePort && keeper.filter(this::isOfReader).isEmpty()) {
+            if (ofOnePort && !keeper.map(this::isOfReader).orElseGet(this::isNamedAfterReader)) {
                 continue;
             }
             String port = keeper.map(Keeper::port).orElse("");
@@ -66,6 +68,11 @@ final class TrashPass extends QueuePass {
     /** As on the backout queue, a message of no known port belongs to each port that backs out there. */
     private boolean isOfReader(Keeper keeper) {
         return keeper.port().isEmpty() ? reader.backsOutTo(keeper.from()) : keeper.port().equals(reader.port());
+    }
+
+    private boolean isNamedAfterReader() {
+        return Stream.concat(Stream.of(reader.input()), reader.backout().stream())
+                .anyMatch(own -> TrashName.of(own.name()).equals(queue));
     }
 
     private static String next(Keeper keeper) {
