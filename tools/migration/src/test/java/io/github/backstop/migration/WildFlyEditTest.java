@@ -88,6 +88,13 @@ class WildFlyEditTest {
         assertThat(input.output("edited")).doesNotExist();
     }
 
+    /** The files may serve several servers, so they cannot hold the id. */
+    @Test
+    void theStepsForEditedFilesAskForANodeId() throws Exception {
+        assertThat(input.migrate(input.write("mq.cli", cli(SCRIPT))))
+                .containsPattern("BSTP2413I .*its own -Djboss.tx.node.id");
+    }
+
     private static String property(String factory, String name, String value) {
         return "@/connection-definitions=%s/config-properties=%s:add(value=\"%s\")\n".formatted(factory, name, value);
     }

@@ -87,7 +87,8 @@ public final class WildFlyEditor implements ConfigEditor {
         }
         return Edits.of(main.getParent(), changed, "replace IBM's archive under its own name: " + adapters.stream()
                 .map(adapter -> "deploy --force " + deployment(adapter, namespace)).distinct()
-                .collect(Collectors.joining("; ")), notes);
+                .collect(Collectors.joining("; ")) + ". Unless it has a node id, start each server with its own "
+                + "-Djboss.tx.node.id, or Backstop refuses two-phase commits", notes);
     }
 
     private static String deployment(Adapter adapter, Namespace namespace) {
