@@ -149,7 +149,7 @@ class ConditionsTest extends WatchedOrders {
                 "backstop_port_condition{condition=\"%s\",port=\"%s\"} 1"
                         .formatted(condition.name().toLowerCase(Locale.ROOT), PORT));
         if (condition != Condition.MISSING && condition != Condition.REFUSED) {
-            assertThat(command("ports")).contains("  " + label + "  ");
+            assertThat(command("ports")).containsPattern("(?m)  " + label + "$");
             assertThat(command("show", PORT)).contains("condition: " + label);
             assertThePortsOwnViews(given);
             String check = console.send("GET /check");

@@ -58,11 +58,6 @@ class IncidentTextsTest extends WatchedOrders {
         return thrown;
     }
 
-    @Override
-    String command(String... words) throws Exception {
-        return commandOf("backstop", words);
-    }
-
     @Test
     void poisonWithOrder() throws Exception {
         deploy(ORDERED, "bad", "good");

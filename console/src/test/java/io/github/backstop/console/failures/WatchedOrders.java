@@ -39,7 +39,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
@@ -225,16 +224,11 @@ abstract class WatchedOrders {
     }
 
     String command(String... words) throws Exception {
-        return commandOf("backstop-cli", words);
-    }
-
-    /** @param program {@code backstop} fits the console's text to a terminal */
-    String commandOf(String program, String... words) throws Exception {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         Path password = Files.writeString(directory.resolve("password"), "right");
         String[] line = Stream.concat(Stream.of(words), Stream.of("--url", "http://" + address() + "/",
                 "--user", "alice", "--password-file", password.toString())).toArray(String[]::new);
-        assertThat(new CommandTree(program, System.in, Map.of(), null)
+        assertThat(new CommandTree()
                 .execute(new PrintStream(out, true, StandardCharsets.UTF_8), System.err, line)).isZero();
         return out.toString(StandardCharsets.UTF_8);
     }

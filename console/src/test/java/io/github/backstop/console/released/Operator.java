@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
-import io.github.backstop.cli.BackstopCommand;
+import io.github.backstop.cli.CommandTree;
 import jakarta.servlet.ServletException;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -25,7 +25,7 @@ import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.regex.Pattern;
 
-/** Takes the steps of steps.txt with the backstop-cli on the class path, and notes each exchange with the console. */
+/** Takes the steps of steps.txt with the command on the class path, and notes each exchange with the console. */
 final class Operator implements AutoCloseable {
 
     private static final Pattern SHORT_ID = Pattern.compile("#(\\d\\d)");
@@ -67,7 +67,8 @@ final class Operator implements AutoCloseable {
         InputStream in = System.in;
         System.setIn(new ByteArrayInputStream(input.getBytes(UTF_8)));
         try {
-            int exit = BackstopCommand.run(words.toArray(String[]::new), new PrintStream(out, true, UTF_8), System.err);
+            int exit = new CommandTree().execute(new PrintStream(out, true, UTF_8), System.err,
+                    words.toArray(String[]::new));
             lastOutput = out.toString(UTF_8);
             return new Step(line, exit, lastOutput, List.copyOf(exchanges));
         } finally {

@@ -10,7 +10,6 @@ import jakarta.jms.Session;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
-import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,7 +26,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import picocli.CommandLine;
 
 /** The commands against a queue manager that requires mutual TLS and a password. */
 @Tag("slow")
@@ -68,10 +66,7 @@ class DlqCommandTest {
                 new ByteArrayInputStream("WAIT(NO)\nACTION(RETRY)".getBytes(StandardCharsets.UTF_8)),
                 new PrintStream(out, true, StandardCharsets.UTF_8), new PrintStream(err, true, StandardCharsets.UTF_8),
                 Map.of());
-        return new CommandLine(new DlqCommand()).setErr(new PrintWriter(err, true, StandardCharsets.UTF_8))
-                .setExecutionStrategy(parsed ->
-                        ((MqCommand) parsed.subcommand().commandSpec().userObject()).execute(terminal).code())
-                .execute(Stream.concat(Arrays.stream(arguments.split(" ")),
+        return DlqProgram.run(terminal, Stream.concat(Arrays.stream(arguments.split(" ")),
                         Stream.of("--connection", connectionFile.toString())).toArray(String[]::new));
     }
 

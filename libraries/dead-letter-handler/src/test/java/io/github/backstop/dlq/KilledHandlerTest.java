@@ -113,7 +113,8 @@ class KilledHandlerTest {
     }
 
     private Process handler(int port) throws Exception {
-        return JavaProcess.of(Main.class, "--address", "127.0.0.1(" + port + ")", "--rules", rules.toString(), "DLQ")
+        return JavaProcess.of(DlqProgram.class, "handle", "--address", "127.0.0.1(" + port + ")",
+                "--rules", rules.toString(), "DLQ")
                 .redirectErrorStream(true).redirectOutput(directory.resolve("out").toFile()).start();
     }
 

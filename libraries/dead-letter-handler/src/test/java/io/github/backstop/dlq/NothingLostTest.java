@@ -77,7 +77,8 @@ class NothingLostTest {
             Process process = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                     "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1",
                     "-cp", System.getProperty("surefire.test.class.path", System.getProperty("java.class.path")),
-                    Main.class.getName(), "--address", "127.0.0.1(" + link.port() + ")", "--rules", rules.toString(),
+                    DlqProgram.class.getName(), "handle",
+                    "--address", "127.0.0.1(" + link.port() + ")", "--rules", rules.toString(),
                     "DLQ").redirectErrorStream(true).redirectOutput(directory.resolve("out").toFile()).start();
             try {
                 assertThat(link.ended().await(90, TimeUnit.SECONDS))

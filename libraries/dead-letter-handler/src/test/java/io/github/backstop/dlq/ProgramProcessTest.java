@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What depends on the JVM's locale and heap: the programs in a JVM of their own, with {@code -Xmx256m}. */
+/** What depends on the JVM's locale and heap: the command in a JVM of its own, with {@code -Xmx256m}. */
 @ClientTest
 @Tag("adapter")
 class ProgramProcessTest {
@@ -39,8 +39,8 @@ class ProgramProcessTest {
         site.close();
     }
 
-    private Run run(Path input, Class<?> main, String... arguments) throws Exception {
-        ProcessBuilder builder = JavaProcess.of(main, arguments).directory(directory.toFile())
+    private Run run(Path input, String... arguments) throws Exception {
+        ProcessBuilder builder = JavaProcess.of(DlqProgram.class, arguments).directory(directory.toFile())
                 .redirectInput(input.toFile()).redirectOutput(ProcessBuilder.Redirect.DISCARD);
         builder.command().addAll(1, List.of("-Duser.language=tr", "-Duser.country=TR"));
         builder.environment().put("MQSERVER", "SYSTEM.DEF.SVRCONN/TCP/127.0.0.1(" + site.queueManager().port() + ")");
@@ -55,7 +55,7 @@ class ProgramProcessTest {
 
     @Test
     void importConnectsInATurkishLocale() throws Exception {
-        Run run = run(file("A FMT MQSTR\nS \"claim 42\"\n"), QueueCommand.class, "import", "DLQ");
+        Run run = run(file("A FMT MQSTR\nS \"claim 42\"\n"), "import", "DLQ");
 
         assertThat(run.exit()).as("%s", run.errors()).isZero();
         assertThat(site.depth("DLQ")).isEqualTo(1);
@@ -63,7 +63,7 @@ class ProgramProcessTest {
 
     @Test
     void theHandlerConnectsInATurkishLocale() throws Exception {
-        Run run = run(file("wait(no)\naction(discard)\n"), Main.class);
+        Run run = run(file("wait(no)\naction(discard)\n"), "handle");
 
         assertThat(run.exit()).as("%s", run.errors()).isZero();
     }
@@ -74,10 +74,10 @@ class ProgramProcessTest {
         try (RandomAccessFile sparse = new RandomAccessFile(rules.toFile(), "rw")) {
             sparse.setLength(300_000_000);
         }
-        Run run = run(file(""), Main.class, "--rules", rules.toString());
+        Run run = run(file(""), "handle", "--rules", rules.toString());
 
         assertThat(run.errors()).singleElement().asString().contains(rules.toString(), "1 MiB");
-        assertThat(run.exit()).isEqualTo(Main.USAGE);
+        assertThat(run.exit()).isEqualTo(2);
     }
 
     @Test
@@ -90,7 +90,7 @@ class ProgramProcessTest {
                 DEFINE QLOCAL(OTHER) MAXMSGL(104857600)
                 """);
         site.plain("x".repeat(19 << 20));
-        ProcessBuilder builder = JavaProcess.of(QueueCommand.class, "move", "DLQ", "OTHER",
+        ProcessBuilder builder = JavaProcess.of(DlqProgram.class, "move", "DLQ", "OTHER",
                 "--address", "127.0.0.1(" + site.queueManager().port() + ")");
         builder.command().replaceAll(word -> word.startsWith("-Xmx") ? "-Xmx64m" : word);
 
@@ -98,7 +98,7 @@ class ProgramProcessTest {
 
         assertThat(process.errorReader().lines()).filteredOn(line -> !line.matches("Picked up.*|move: still running.*"))
                 .singleElement().asString().contains("BSTP0615E", "-Xmx");
-        assertThat(process.waitFor()).isEqualTo(CommandResult.FAILED.standaloneCode());
+        assertThat(process.waitFor()).isOne();
         assertThat(site.depth("DLQ")).isOne();
         assertThat(site.depth("OTHER")).isZero();
     }
@@ -111,7 +111,7 @@ class ProgramProcessTest {
         String data = "A".repeat(60_000);
         byte[] block = (dmpmqmsg ? "S \"" + data + "\"\n" : data).getBytes(StandardCharsets.US_ASCII);
         Path errors = directory.resolve("errors");
-        Process process = JavaProcess.of(QueueCommand.class, "import", "DLQ", "--address",
+        Process process = JavaProcess.of(DlqProgram.class, "import", "DLQ", "--address",
                 "127.0.0.1(" + site.queueManager().port() + ")").redirectError(errors.toFile()).start();
         assertThatIOException().isThrownBy(() -> {
             process.getOutputStream().write(start.getBytes(StandardCharsets.US_ASCII));
@@ -120,7 +120,7 @@ class ProgramProcessTest {
             }
         });
 
-        assertThat(process.waitFor()).isEqualTo(QueueCommand.USAGE);
+        assertThat(process.waitFor()).isEqualTo(2);
         assertThat(Files.readAllLines(errors)).filteredOn(line -> !line.matches("Picked up.*|import: still running.*"))
                 .singleElement().asString().contains("standard input", "MiB", "limit");
         assertThat(site.depth("DLQ")).isZero();

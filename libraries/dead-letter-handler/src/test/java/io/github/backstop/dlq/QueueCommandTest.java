@@ -45,9 +45,9 @@ class QueueCommandTest {
     private int run(byte[] in, String... arguments) {
         out.reset();
         err.reset();
-        return new QueueCommand(new ByteArrayInputStream(in), new PrintStream(out, true, StandardCharsets.UTF_8),
-                new PrintStream(err, true), Map.of("MQSERVER", "SYSTEM.DEF.SVRCONN/TCP/127.0.0.1("
-                        + site.queueManager().port() + ")")).run(arguments);
+        return DlqProgram.run(new Terminal(new ByteArrayInputStream(in),
+                new PrintStream(out, true, StandardCharsets.UTF_8), new PrintStream(err, true),
+                Map.of("MQSERVER", "SYSTEM.DEF.SVRCONN/TCP/127.0.0.1(" + site.queueManager().port() + ")")), arguments);
     }
 
     private String shown() {
@@ -67,7 +67,7 @@ class QueueCommandTest {
         data.bytes("M\u00fcller".getBytes(Charset.forName("Cp1141")));
         site.dead(Dead.to("ORDERS").body("MQHMDE", 273, 819, data.toByteArray()));
 
-        assertThat(run("browse", "DLQ")).isEqualTo(QueueCommand.DONE);
+        assertThat(run("browse", "DLQ")).isZero();
         assertThat(shown()).contains("message " + id("DLQ", 0), "MQMD.Format: MQFMT_DEAD_LETTER_HEADER",
                 "MQMD.UserIdentifier: alice", "MQMD.Persistence: persistent",
                 "MQDLH.Reason: MQRC_Q_FULL 2053, the queue was full", "MQDLH.DestQName: ORDERS",
@@ -80,10 +80,10 @@ class QueueCommandTest {
     void moveTakesMessagesAsTheyAre() throws MQException {
         site.dead(Dead.to("A")).dead(Dead.to("B"));
         QueuedMessage second = site.on("DLQ").get(1);
-        assertThat(run("--id", id("DLQ", 1), "move", "DLQ", "OTHER")).isEqualTo(QueueCommand.DONE);
+        assertThat(run("move", "DLQ", "OTHER", "--id", id("DLQ", 1))).isZero();
         assertThat(site.only("OTHER").data()).isEqualTo(second.data());
         assertThat(site.only("OTHER").descriptor().putApplName()).isEqualTo("order.entry");
-        assertThat(run("move", "DLQ", "OTHER")).isEqualTo(QueueCommand.DONE);
+        assertThat(run("move", "DLQ", "OTHER")).isZero();
         assertThat(err.toString()).contains("BSTP0607I queue DLQ: move: 1 messages");
         assertThat(site.depth("OTHER")).isEqualTo(2);
     }
@@ -91,7 +91,7 @@ class QueueCommandTest {
     @Test
     void copyLeavesThemAndCopiesTheirContext() throws MQException {
         site.dead(Dead.to("A"));
-        assertThat(run("copy", "DLQ", "OTHER")).isEqualTo(QueueCommand.DONE);
+        assertThat(run("copy", "DLQ", "OTHER")).isZero();
         assertThat(site.only("OTHER").data()).isEqualTo(site.only("DLQ").data());
         sameDescriptor("OTHER", "DLQ");
     }
@@ -105,11 +105,11 @@ class QueueCommandTest {
     @Test
     void deleteNeedsToBeToldHowMuch() throws MQException {
         site.dead(Dead.to("A")).dead(Dead.to("B")).dead(Dead.to("C"));
-        assertThat(run("delete", "DLQ")).isEqualTo(QueueCommand.USAGE);
+        assertThat(run("delete", "DLQ")).isEqualTo(2);
         assertThat(site.depth("DLQ")).isEqualTo(3);
-        assertThat(run("delete", "DLQ", "--most", "2")).isEqualTo(QueueCommand.DONE);
+        assertThat(run("delete", "DLQ", "--most", "2")).isZero();
         assertThat(site.depth("DLQ")).isOne();
-        assertThat(run("delete", "DLQ", "--id", id("DLQ", 0))).isEqualTo(QueueCommand.DONE);
+        assertThat(run("delete", "DLQ", "--id", id("DLQ", 0))).isZero();
         assertThat(site.depth("DLQ")).isZero();
     }
 
@@ -120,9 +120,9 @@ class QueueCommandTest {
             message.replyToQueueName = "REPLIES";
             message.expiry = -1;
         }));
-        assertThat(run("export", "DLQ")).isEqualTo(QueueCommand.DONE);
+        assertThat(run("export", "DLQ")).isZero();
         byte[] exported = out.toByteArray();
-        assertThat(run(exported, "import", "BACK")).as(err.toString()).isEqualTo(QueueCommand.DONE);
+        assertThat(run(exported, "import", "BACK")).as(err.toString()).isZero();
         assertThat(site.only("BACK").data()).isEqualTo(site.only("DLQ").data());
         sameDescriptor("BACK", "DLQ");
     }
@@ -132,20 +132,20 @@ class QueueCommandTest {
         site.dead(Dead.to("A"));
         String unknown = " --id ID:" + "33".repeat(24);
         for (String command : List.of("browse DLQ", "export DLQ", "copy DLQ OTHER", "move DLQ OTHER", "delete DLQ")) {
-            assertThat(run((command + unknown).split(" "))).as(command).isEqualTo(QueueCommand.REFUSED);
+            assertThat(run((command + unknown).split(" "))).as(command).isOne();
             assertThat(err.toString()).contains("is not on queue DLQ").doesNotContain("not moved");
-            assertThat(run((command + " --most 0").split(" "))).as(command).isNotEqualTo(QueueCommand.DONE);
+            assertThat(run((command + " --most 0").split(" "))).as(command).isNotZero();
         }
         assertThat(site.depth("DLQ")).isOne();
-        assertThat(run("move", "DLQ", "OTHER", "--most", "1")).isEqualTo(QueueCommand.DONE);
-        assertThat(run("move", "DLQ", "OTHER")).as("an empty queue").isEqualTo(QueueCommand.DONE);
+        assertThat(run("move", "DLQ", "OTHER", "--most", "1")).isZero();
+        assertThat(run("move", "DLQ", "OTHER")).as("an empty queue").isZero();
     }
 
     @Test
     void aRefusedMessageStaysAndEndsTheCommand() throws MQException {
         site.mqsc("ALTER QLOCAL(OTHER) MAXDEPTH(1)");
         site.dead(Dead.to("A")).dead(Dead.to("B"));
-        assertThat(run("move", "DLQ", "OTHER")).isEqualTo(QueueCommand.REFUSED);
+        assertThat(run("move", "DLQ", "OTHER")).isOne();
         assertThat(err.toString()).contains("BSTP0615E", "MQRC_Q_FULL 2053; 1 before it are done");
         assertThat(site.depth("DLQ")).isOne();
         assertThat(site.depth("OTHER")).isOne();
@@ -154,10 +154,10 @@ class QueueCommandTest {
     @Test
     void wrongInputIsRefused() {
         assertThat(run("no such text\n".getBytes(StandardCharsets.US_ASCII), "import", "BACK"))
-                .isEqualTo(QueueCommand.USAGE);
+                .isEqualTo(2);
         assertThat(err.toString()).contains("MQMESSAGE 1 is expected");
-        assertThat(run("copy", "DLQ")).isEqualTo(QueueCommand.USAGE);
-        assertThat(run("browse", "NOWHERE")).isEqualTo(QueueCommand.FAILED);
-        assertThat(run("browse", "DLQ", "--id", "4711")).isEqualTo(QueueCommand.USAGE);
+        assertThat(run("copy", "DLQ")).isEqualTo(2);
+        assertThat(run("browse", "NOWHERE")).isOne();
+        assertThat(run("browse", "DLQ", "--id", "4711")).isEqualTo(2);
     }
 }

@@ -4,7 +4,6 @@ package io.github.backstop.it;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.github.backstop.cli.BackstopCommand;
 import io.github.backstop.demo.ports.PortByJmx;
 import io.github.backstop.demo.queues.QueuedText;
 import io.github.backstop.demo.queues.Queues;
@@ -55,7 +54,7 @@ class DeadLetterIT {
         List<String> all = new ArrayList<>(List.of("--url", ConsoleUser.ROOT, "--user", user.name(), "--password-file",
                 user.passwordFile().toString()));
         all.addAll(List.of(words));
-        return BackstopCommand.run(all.toArray(String[]::new), new PrintStream(out, true), new PrintStream(out, true));
+        return IsolatedTools.command(new PrintStream(out, true), new PrintStream(out, true), all);
     }
 
     @Test

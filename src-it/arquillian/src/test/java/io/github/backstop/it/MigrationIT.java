@@ -43,7 +43,7 @@ class MigrationIT {
     static EnterpriseArchive application() throws Exception {
         queues = TestQueues.start("DEFINE QLOCAL(MIGRATED) BOTHRESH(0)\n");
         Path directory = Files.createDirectories(Path.of(System.getProperty("it.target"), "migrated-cell"));
-        IsolatedMigration.run(cell(directory.resolve("profile")), directory.resolve("out"), (asadmin, xml) -> {
+        IsolatedTools.migrate(cell(directory.resolve("profile")), directory.resolve("out"), (asadmin, xml) -> {
             commands = asadmin;
             descriptor = xml;
         });

@@ -4,7 +4,7 @@ package io.github.backstop.adminit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.github.backstop.cli.BackstopCommand;
+import io.github.backstop.cli.CommandTree;
 import io.github.backstop.qmgr.EmbeddedQueueManager;
 import io.github.backstop.qmgr.QueuedMessage;
 import io.github.backstop.testing.JvmOptions;
@@ -96,8 +96,8 @@ class AdminConsoleIT {
         List<String> all = new ArrayList<>(List.of("--url", "http://127.0.0.1:" + server.httpPort() + "/backstop",
                 "--user", "alice", "--password-file", password.toString()));
         all.addAll(List.of(words));
-        int exit = BackstopCommand.run(all.toArray(String[]::new), new PrintStream(out, true),
-                new PrintStream(err, true));
+        int exit = new CommandTree().execute(new PrintStream(out, true), new PrintStream(err, true),
+                all.toArray(String[]::new));
         assertThat(exit).as(err.toString()).isEqualTo(expectedExit);
         return out.toString();
     }

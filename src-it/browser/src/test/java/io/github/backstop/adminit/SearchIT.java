@@ -4,7 +4,7 @@ package io.github.backstop.adminit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.github.backstop.cli.BackstopCommand;
+import io.github.backstop.cli.CommandTree;
 import jakarta.jms.JMSContext;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
@@ -112,9 +112,9 @@ class SearchIT {
     private static String command(String server, String... words) throws InterruptedException {
         ByteArrayOutputStream output = new ByteArrayOutputStream();
         PrintStream out = new PrintStream(output, true, StandardCharsets.UTF_8);
-        int exit = BackstopCommand.run(Stream.concat(Stream.of(words), Stream.of("--url", fleet.console(server),
-                "--user", Fleet.LOCAL_OPERATOR, "--password-file", fleet.directory.resolve("secret").toString()))
-                .toArray(String[]::new), out, out);
+        int exit = new CommandTree().execute(out, out, Stream.concat(Stream.of(words),
+                Stream.of("--url", fleet.console(server), "--user", Fleet.LOCAL_OPERATOR, "--password-file",
+                        fleet.directory.resolve("secret").toString())).toArray(String[]::new));
         return output.toString(StandardCharsets.UTF_8) + "exit " + exit;
     }
 }

@@ -4,7 +4,7 @@ package io.github.backstop.adminit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.github.backstop.cli.BackstopCommand;
+import io.github.backstop.cli.CommandTree;
 import jakarta.json.Json;
 import jakarta.json.JsonObject;
 import java.io.ByteArrayOutputStream;
@@ -288,8 +288,8 @@ class SeveralServersIT {
     private static String command(String... words) throws InterruptedException {
         ByteArrayOutputStream output = new ByteArrayOutputStream();
         PrintStream out = new PrintStream(output, true, StandardCharsets.UTF_8);
-        int exit = BackstopCommand.run(Stream.concat(Stream.of(words),
-                Stream.of("--url", url(""))).toArray(String[]::new), out, out);
+        int exit = new CommandTree().execute(out, out, Stream.concat(Stream.of(words),
+                Stream.of("--url", url(""))).toArray(String[]::new));
         assertThat(exit).as(output.toString(StandardCharsets.UTF_8)).isZero();
         return output.toString(StandardCharsets.UTF_8);
     }

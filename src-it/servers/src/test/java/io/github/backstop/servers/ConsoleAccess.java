@@ -3,7 +3,7 @@ package io.github.backstop.servers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.backstop.cli.BackstopCommand;
+import io.github.backstop.cli.CommandTree;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -87,7 +87,7 @@ final class ConsoleAccess {
         ByteArrayOutputStream err = new ByteArrayOutputStream();
         String[] words = Stream.concat(Stream.of(command.split(" ")),
                 Stream.of("--url", url, "--user", user, "--password-file", password.toString())).toArray(String[]::new);
-        int code = BackstopCommand.run(words, new PrintStream(out), new PrintStream(err));
+        int code = new CommandTree().execute(new PrintStream(out), new PrintStream(err), words);
         return new Result(code, out.toString(StandardCharsets.UTF_8), err.toString(StandardCharsets.UTF_8));
     }
 

@@ -21,7 +21,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.UnmatchedArgumentException;
 
-/** The operator commands under one program name, with the conventions that all subcommands share. */
+/** The operator commands, with the conventions that all subcommands share. */
 public final class CommandTree {
     private static final int HELP_WIDTH = 100;
 
@@ -29,14 +29,19 @@ public final class CommandTree {
     private final Map<String, String> environment;
     private PrintStream rawOut;
 
-    /** Creates the operator commands. {@code prompt} is null when there is no terminal. */
-    public CommandTree(String name, InputStream in, Map<String, String> environment, Console prompt) {
-        CommandSpec spec = CommandSpec.create().name(name).mixinStandardHelpOptions(true);
+    /** Creates the operator commands, with this process's input, environment and terminal. */
+    public CommandTree() {
+        this(System.in, System.getenv(), System.console());
+    }
+
+    /** {@code prompt} is null when there is no terminal. */
+    CommandTree(InputStream in, Map<String, String> environment, Console prompt) {
+        CommandSpec spec = CommandSpec.create().name("backstop").mixinStandardHelpOptions(true);
         spec.usageMessage().description("Listener ports and poison-message handling for Jakarta EE and IBM MQ.")
                 .synopsisSubcommandLabel("COMMAND").exitCodeListHeading("%nExit codes:%n")
                 .exitCodeList(CommandLine.Model.UsageMessageSpec.keyValuesMap("0:Done", "1:Refused or failed",
                         "2:Invalid command line", "3:Not authenticated", "4:Console or queue manager not reachable"))
-                .footer("%nRun '" + name + " COMMAND --help' for the options of a command.");
+                .footer("%nRun 'backstop COMMAND --help' for the options of a command.");
         spec.usageMessage().commandListHeading("").sectionMap()
                 .put(CommandLine.Model.UsageMessageSpec.SECTION_KEY_COMMAND_LIST, CommandGroup::commandList);
         root = new CommandLine(spec);

@@ -133,8 +133,8 @@ class BackstopCommandTest {
         out.reset();
         err.reset();
         asked.clear();
-        return new BackstopCommand(new ByteArrayInputStream(in), new PrintStream(out, true),
-                new PrintStream(err, true), environment, null)
+        return new Commands(new ByteArrayInputStream(in), new PrintStream(out, true),
+                new PrintStream(err, true), environment)
                 .run(words);
     }
 
@@ -264,7 +264,7 @@ class BackstopCommandTest {
         String command = verb + (verb.takes(0) ? "" : verb.takes(1) ? " LP" : verb.takes(2) ? " LP ID" : " LP move Q");
         command += verb.operands().equals("PORT [ID]") ? " ID" : "";
         // one tree for all options, because building it takes longer than a request
-        CommandTree tree = new CommandTree("backstop", new ByteArrayInputStream(in), Map.of(), null);
+        CommandTree tree = new CommandTree(new ByteArrayInputStream(in), Map.of(), null);
         for (VerbOption option : VerbOption.values()) {
             asked.clear();
             err.reset();

@@ -8,7 +8,6 @@ import com.sun.net.httpserver.HttpServer;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.PrintStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -271,7 +270,7 @@ class IncidentCommandsTest {
                 + "LP.ORDERS  STOPPED  POISON  2026-01-02T03:04:05.123456789Z  ORDERS  3  3  " + id + "  2  0\n"
                 + "lp/a b     STARTED  -       2026-01-02T03:04:06Z            A       70  0  -  -  -\n"));
 
-        assertThat(runAsBackstop("ports")).isZero();
+        assertThat(run("ports")).isEqualTo(ExitCode.DONE);
         assertThat(out.toString(StandardCharsets.UTF_8).lines()).containsExactly(
                 "PORT       STATE    SINCE                 QUEUE   WAITING  BACKOUT  DELIVERED  CONDITION",
                 "LP.ORDERS  STOPPED  2026-01-02T03:04:05Z  ORDERS  2        0        3          -",
@@ -283,7 +282,7 @@ class IncidentCommandsTest {
     void portsNamesTheProblemOfAStartedPort() {
         replies.add(new Reply(200, "", "name  state    problem\nLP.A  STARTED  the bean cannot be created\n"));
 
-        assertThat(runAsBackstop("ports")).isZero();
+        assertThat(run("ports")).isEqualTo(ExitCode.DONE);
         assertThat(out.toString(StandardCharsets.UTF_8).lines()).endsWith("  problem: the bean cannot be created");
     }
 
@@ -299,7 +298,7 @@ class IncidentCommandsTest {
                 maximumRetries  3      admin object  Failed deliveries that stop the port.
                 """));
 
-        assertThat(runAsBackstop("show LP")).isZero();
+        assertThat(run("show LP")).isEqualTo(ExitCode.DONE);
         assertThat(out.toString(StandardCharsets.UTF_8).lines()).containsExactly("state: STOPPED",
                 "stateSince: 2026-01-02T03:04:05Z", "stalled: false", "", "SETTING         VALUE  SOURCE",
                 "maximumRetries  3      admin object");
@@ -311,22 +310,8 @@ class IncidentCommandsTest {
         String json = "{\"stateSince\":\"2026-01-02T03:04:05.123456789Z\"}";
         replies.add(new Reply(200, "", json));
 
-        assertThat(runAsBackstop(command)).isZero();
+        assertThat(run(command)).isEqualTo(ExitCode.DONE);
         assertThat(out.toString(StandardCharsets.UTF_8).strip()).isEqualTo(json);
-    }
-
-    @Test
-    void theReleasedJarKeepsTheConsolesColumns() {
-        String table = "name       state    stoppedBy\nLP.ORDERS  STOPPED  POISON";
-        replies.add(new Reply(200, "", table));
-
-        assertThat(run("ports")).isEqualTo(ExitCode.DONE);
-        assertThat(out.toString(StandardCharsets.UTF_8).strip()).isEqualTo(table);
-    }
-
-    private int runAsBackstop(String command) {
-        return new CommandTree("backstop", InputStream.nullInputStream(), environment, null)
-                .execute(new PrintStream(out), new PrintStream(err), command.split(" "));
     }
 
     @Test
@@ -352,7 +337,7 @@ class IncidentCommandsTest {
     void jsonIsUtf8InTheCLocale() throws IOException {
         replies.add(new Reply(200, "", "\"Привет 注文\""));
         ProcessBuilder command = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-cp", System.getProperty("java.class.path"), BackstopCommand.class.getName(), "message", "P", "1",
+                "-cp", System.getProperty("java.class.path"), Commands.class.getName(), "message", "P", "1",
                 "--json");
         command.environment().putAll(environment);
         command.environment().putAll(Map.of("LANG", "C", "LC_ALL", "C"));
@@ -369,7 +354,7 @@ class IncidentCommandsTest {
 
     @Test
     void aPasswordThatTheLocaleDestroyedIsRefusedWithTheCause() {
-        CommandTree command = new CommandTree("backstop", System.in, Map.of("MQ_PASSWORD", "Gr\ufffd\ufffdn"), null);
+        CommandTree command = new CommandTree(System.in, Map.of("MQ_PASSWORD", "Gr\ufffd\ufffdn"), null);
 
         assertThat(command.execute(new PrintStream(out), new PrintStream(err), "ports"))
                 .isEqualTo(ExitCode.USAGE.number());
@@ -377,8 +362,8 @@ class IncidentCommandsTest {
     }
 
     private ExitCode run(String command) {
-        return new BackstopCommand(new ByteArrayInputStream("new body".getBytes(StandardCharsets.UTF_8)),
-                new PrintStream(out), new PrintStream(err), environment, null).run(command.split(" "));
+        return new Commands(new ByteArrayInputStream("new body".getBytes(StandardCharsets.UTF_8)),
+                new PrintStream(out), new PrintStream(err), environment).run(command.split(" "));
     }
 
     private static Reply page(int total) {

@@ -49,7 +49,7 @@ class SilentServerTest {
 
     private ExitCode ports(String path, String seconds) throws Exception {
         PrintStream out = new PrintStream(output, true, StandardCharsets.UTF_8);
-        return new BackstopCommand(InputStream.nullInputStream(), out, out, Map.of(), null).run("ports", "--url",
+        return new Commands(InputStream.nullInputStream(), out, out, Map.of()).run("ports", "--url",
                 "http://127.0.0.1:" + server.getAddress().getPort() + path, "--token-file", token.toString(),
                 "--timeout", seconds);
     }

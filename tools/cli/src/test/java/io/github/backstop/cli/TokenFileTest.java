@@ -49,7 +49,7 @@ class TokenFileTest {
 
     private ExitCode move(Map<String, String> environment, String... options) throws Exception {
         PrintStream out = new PrintStream(output, true);
-        return new BackstopCommand(InputStream.nullInputStream(), out, out, environment, null).run(Stream.concat(
+        return new Commands(InputStream.nullInputStream(), out, out, environment).run(Stream.concat(
                 Stream.of("move", "LP", "ID:4711", "--url", "http://127.0.0.1:" + server.getAddress().getPort()),
                 Stream.of(options)).toArray(String[]::new));
     }

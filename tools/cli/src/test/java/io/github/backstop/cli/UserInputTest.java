@@ -57,7 +57,7 @@ class UserInputTest {
         ByteArrayOutputStream printed = new ByteArrayOutputStream();
         PrintStream both = new PrintStream(printed, true);
 
-        assertThat(new BackstopCommand(endless, both, both, Map.of(), null).run(command.split(" ")))
+        assertThat(new Commands(endless, both, both, Map.of()).run(command.split(" ")))
                 .isEqualTo(ExitCode.REFUSED);
         assertThat(printed.toString()).hasLineCount(1).contains(reason);
     }
@@ -68,7 +68,7 @@ class UserInputTest {
         ByteArrayOutputStream printed = new ByteArrayOutputStream();
         PrintStream both = new PrintStream(printed, true);
 
-        assertThat(new BackstopCommand(InputStream.nullInputStream(), both, both, Map.of(), null)
+        assertThat(new Commands(InputStream.nullInputStream(), both, both, Map.of())
                 .run("ports", "--url=http://127.0.0.1:0/", "--user=alice", "--password-file=" + file))
                 .isEqualTo(ExitCode.USAGE);
         assertThat(printed.toString()).hasLineCount(1).contains("larger than 1 MiB");

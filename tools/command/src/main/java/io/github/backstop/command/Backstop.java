@@ -40,7 +40,7 @@ public final class Backstop {
     }
 
     static int run(PrintStream out, PrintStream err, String... arguments) {
-        return new CommandTree("backstop", System.in, System.getenv(), System.console())
+        return new CommandTree()
                 .add(HAS_CLIENT ? new PutCommand() : MissingClientCommand.named("put")).add(new ExplainCommand())
                 .add(HAS_CLIENT ? new DoctorCommand() : MissingClientCommand.named("doctor"))
                 .add(HAS_CLIENT ? new DlqCommand() : MissingClientCommand.named("dlq"))

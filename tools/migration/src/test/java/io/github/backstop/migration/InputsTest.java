@@ -148,7 +148,7 @@ class InputsTest {
                 zip(Map.of("other.jar", javaxModule("P"))))) {
             TestCell.Run run = cell.run(cell.root, "--ear=" + Files.write(directory.resolve("claims.ear"), bytes));
 
-            assertThat(run.exit()).isEqualTo(Main.UNREADABLE);
+            assertThat(run.exit()).isOne();
             assertThat(run.err()).hasLineCount(1).contains("BSTP0523E", "claims.ear");
             assertThat(cell.output).doesNotExist();
         }

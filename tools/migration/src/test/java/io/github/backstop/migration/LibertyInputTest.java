@@ -153,7 +153,7 @@ class LibertyInputTest {
     void otherFilesAreRecognised(String name, String text, String expected) throws Exception {
         TestCell.Run run = input.run(input.write(name, text));
 
-        assertThat(run.exit()).isEqualTo(Main.UNREADABLE);
+        assertThat(run.exit()).isOne();
         assertThat(run.err()).hasLineCount(1).containsPattern("BSTP0523E .*" + expected);
         assertThat(directory.resolve("out")).doesNotExist();
     }

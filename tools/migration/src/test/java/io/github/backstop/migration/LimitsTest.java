@@ -42,7 +42,8 @@ class LimitsTest {
     private Process startWithSmallHeap(Path input) throws IOException {
         return new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-Xmx256m", "-XX:TieredStopAtLevel=1", "-cp", System.getProperty("java.class.path"),
-                Main.class.getName(), input.toString(), cell.output.toString()).redirectErrorStream(true).start();
+                MigrateProgram.class.getName(), input.toString(), cell.output.toString())
+                .redirectErrorStream(true).start();
     }
 
     private void assertRefusedWithSmallHeap(String message) throws Exception {
@@ -50,7 +51,7 @@ class LimitsTest {
 
         assertThat(process.inputReader().lines().filter(line -> !line.startsWith("Picked up")))
                 .singleElement().asString().startsWith("BSTP0523E").endsWith(message);
-        assertThat(process.waitFor()).isEqualTo(Main.UNREADABLE);
+        assertThat(process.waitFor()).isOne();
     }
 
     private Path sparse(String name, long size) throws IOException {
@@ -76,7 +77,7 @@ class LimitsTest {
 
         assertThat(process.inputReader().lines()).last().asString().startsWith("BSTP0524E")
                 .endsWith("secrets.env is larger than the limit of 1 MiB");
-        assertThat(process.waitFor()).isEqualTo(Main.NOT_WRITTEN);
+        assertThat(process.waitFor()).isOne();
     }
 
     @ParameterizedTest
@@ -143,7 +144,7 @@ class LimitsTest {
         Files.delete(written.resolve(blocked));
         Files.createDirectories(written.resolve(blocked).resolve("in the way"));
 
-        assertThat(cell.run(ear, "--target=javax").exit()).isEqualTo(Main.NOT_WRITTEN);
+        assertThat(cell.run(ear, "--target=javax").exit()).isOne();
 
         assertThat(written.resolve("payara.sh")).exists();
         assertThat(written.resolve("report.txt")).content().doesNotContain("BSTP2406I");
@@ -175,7 +176,7 @@ class LimitsTest {
     private String refusalOf(Path input) {
         ByteArrayOutputStream said = new ByteArrayOutputStream();
         PrintStream out = new PrintStream(said, true, StandardCharsets.UTF_8);
-        assertThat(Main.run(List.of(input.toString(), cell.output.toString()), out, out)).isEqualTo(Main.UNREADABLE);
+        assertThat(MigrateProgram.run(List.of(input.toString(), cell.output.toString()), out, out)).isOne();
         return said.toString(StandardCharsets.UTF_8).strip();
     }
 

@@ -25,7 +25,7 @@ class MainTest {
     private final ByteArrayOutputStream err = new ByteArrayOutputStream();
 
     private int run(String... arguments) {
-        return Main.run(List.of(arguments), new PrintStream(out, true, StandardCharsets.UTF_8),
+        return MigrateProgram.run(List.of(arguments), new PrintStream(out, true, StandardCharsets.UTF_8),
                 new PrintStream(err, true, StandardCharsets.UTF_8));
     }
 
@@ -92,12 +92,10 @@ class MainTest {
 
     @Test
     void whatIsWrongIsSaidWithAnExitCode() throws Exception {
-        assertThat(run("one")).isEqualTo(Main.USAGE);
-        assertThat(run(target.toString(), target.toString())).isEqualTo(Main.UNREADABLE);
+        assertThat(run(target.toString(), target.toString())).isOne();
         Path file = Files.writeString(target.resolve("file"), "");
-        assertThat(run(CELLS.resolve("single").toString(), file.toString())).isEqualTo(Main.NOT_WRITTEN);
+        assertThat(run(CELLS.resolve("single").toString(), file.toString())).isOne();
         assertThat(err.toString(StandardCharsets.UTF_8).lines()).satisfiesExactly(
-                line -> assertThat(line).startsWith("BSTP0520E usage"),
                 line -> assertThat(line).startsWith("BSTP0523E").contains("not a WebSphere cell"),
                 line -> assertThat(line).startsWith("BSTP0524E"));
     }

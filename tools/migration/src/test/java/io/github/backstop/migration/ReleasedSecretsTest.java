@@ -58,7 +58,7 @@ class ReleasedSecretsTest {
         TestCell.Run run = input.run(SERVER);
 
         assertThat(file).hasBinaryContent(saved);
-        assertThat(run.exit()).isEqualTo(Main.NOT_WRITTEN);
+        assertThat(run.exit()).isOne();
         assertThat(run.err()).contains("secrets.env", "save it as UTF-8");
     }
 }

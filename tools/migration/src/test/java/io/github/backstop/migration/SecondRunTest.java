@@ -35,7 +35,7 @@ class SecondRunTest {
 
         TestCell.Run run = cell.run(cell.profile, PROFILE);
 
-        assertThat(run.exit()).isEqualTo(Main.NOT_WRITTEN);
+        assertThat(run.exit()).isOne();
         assertThat(run.err()).contains("BSTP0524E", "[" + name + "]");
         assertThat(server.resolve(name)).hasContent("mine");
         assertThat(cell.written("report.txt")).isEqualTo(report);

@@ -107,7 +107,8 @@ public final class TestCell {
     Run run(Path input, String... options) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         ByteArrayOutputStream err = new ByteArrayOutputStream();
-        int exit = Main.run(Stream.concat(Stream.of(input.toString(), output.toString()), Stream.of(options)).toList(),
+        int exit = MigrateProgram.run(
+                Stream.concat(Stream.of(input.toString(), output.toString()), Stream.of(options)).toList(),
                 new PrintStream(out), new PrintStream(err));
         return new Run(exit, out.toString(), err.toString());
     }

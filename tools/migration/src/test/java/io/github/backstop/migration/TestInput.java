@@ -124,7 +124,7 @@ final class TestInput {
     TestCell.Run run(Object input, Object... options) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         ByteArrayOutputStream err = new ByteArrayOutputStream();
-        int exit = Main.run(Stream.concat(Stream.of(input, directory.resolve("out")), Stream.of(options))
+        int exit = MigrateProgram.run(Stream.concat(Stream.of(input, directory.resolve("out")), Stream.of(options))
                 .map(Object::toString).toList(), new PrintStream(out), new PrintStream(err));
         return new TestCell.Run(exit, out.toString(), err.toString());
     }
