@@ -10,11 +10,15 @@ import jakarta.json.JsonValue;
 import jakarta.json.JsonValue.ValueType;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** An answer of the API for people: a list of objects is a table, anything else a line for each value. */
 public final class PlainText {
 
+    static final String EMPTY = "-";
     private static final int WIDEST = 100;
     /** An id is of no use in part, and a cause comes at the end of its text. */
     private static final Set<String> NEVER_CUT = Set.of("id", "messageId", "text", "cause", "message", "reason",
@@ -26,10 +30,10 @@ public final class PlainText {
     private PlainText() {
     }
 
-    public static String of(JsonObject json) {
+    public static String of(Map<String, JsonValue> json) {
         PlainText plain = new PlainText();
-        if (json.size() == 1 && json.containsKey("message") && isPlain(json.get("message"))) {
-            return SafeText.lines(json.getString("message")) + "\n";
+        if (json.size() == 1 && json.get("message") instanceof JsonString message) {
+            return SafeText.lines(message.getString()) + "\n";
         }
         json.forEach((name, value) -> plain.value(name, value, json.size() == 1));
         return SafeText.lines(plain.text.toString());
@@ -50,31 +54,35 @@ public final class PlainText {
     }
 
     private void table(JsonArray rows) {
-        List<List<String>> cells = new ArrayList<>();
         List<String> names = new ArrayList<>(rows.getJsonObject(0).keySet());
         names.removeIf(name -> !isPlain(rows.getJsonObject(0).get(name)));
-        cells.add(names);
-        for (JsonObject row : rows.getValuesAs(JsonObject.class)) {
-            cells.add(names.stream().map(name -> cell(name, row.get(name))).toList());
-        }
-        int[] widths = new int[names.size()];
-        for (List<String> row : cells) {
-            for (int column = 0; column < widths.length; column++) {
-                widths[column] = Math.max(widths[column], row.get(column).length());
-            }
-        }
-        for (List<String> row : cells) {
-            StringBuilder line = new StringBuilder();
-            for (int column = 0; column < widths.length; column++) {
-                line.append(row.get(column)).append(" ".repeat(widths[column] - row.get(column).length() + 2));
-            }
-            text.append(line.toString().stripTrailing()).append('\n');
-        }
+        table(names, rows.getValuesAs(JsonObject.class).stream().map(row -> cells(row, names)).toList(),
+                Integer.MAX_VALUE).forEach(line -> text.append(line).append('\n'));
     }
 
-    private static String cell(String column, JsonValue value) {
+    /** A cell that is longer than {@code widest} does not widen its column. */
+    static List<String> table(List<String> headings, List<List<String>> rows, int widest) {
+        List<List<String>> all = Stream.concat(Stream.of(headings), rows.stream()).toList();
+        int[] widths = IntStream.range(0, headings.size()).map(column -> all.stream()
+                .mapToInt(row -> row.get(column).length()).filter(width -> width <= widest).max().orElse(0))
+                .toArray();
+        return all.stream().map(row -> {
+            StringBuilder line = new StringBuilder();
+            for (int column = 0; column < widths.length; column++) {
+                String cell = row.get(column);
+                line.append(cell).append(" ".repeat(Math.max(0, widths[column] - cell.length()) + 2));
+            }
+            return line.toString().stripTrailing();
+        }).toList();
+    }
+
+    static List<String> cells(JsonObject row, List<String> columns) {
+        return columns.stream().map(column -> cell(column, row.get(column))).toList();
+    }
+
+    static String cell(String column, JsonValue value) {
         String one = value == null ? "" : SafeText.line(plain(value).replaceAll("\\s+", " "));
-        return one.isEmpty() ? "-" : NEVER_CUT.contains(column) ? one : TextCut.within(one, WIDEST);
+        return one.isEmpty() ? EMPTY : NEVER_CUT.contains(column) ? one : TextCut.within(one, WIDEST);
     }
 
     private static boolean isPlain(JsonValue value) {

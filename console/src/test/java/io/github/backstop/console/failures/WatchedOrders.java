@@ -100,7 +100,8 @@ abstract class WatchedOrders {
         http = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         http.createContext("/", exchange -> {
             String target = exchange.getRequestURI().toString();
-            String body = target.equals("/metrics") ? metrics() : console.text(target.substring("/api".length()));
+            String body = target.equals("/metrics") ? metrics()
+                    : console.commandText(target.substring("/api".length()));
             exchange.getResponseHeaders().add("Content-Type", "text/plain");
             exchange.sendResponseHeaders(200, 0);
             exchange.getResponseBody().write(body.getBytes(StandardCharsets.UTF_8));

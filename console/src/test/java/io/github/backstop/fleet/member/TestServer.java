@@ -24,6 +24,7 @@ import io.github.backstop.console.security.Caller;
 import io.github.backstop.console.testing.FakePort;
 import io.github.backstop.console.testing.Http;
 import io.github.backstop.console.testing.JerseyApi;
+import io.github.backstop.console.text.Audience;
 import io.github.backstop.fleet.journal.Journal;
 import io.github.backstop.fleet.journal.SharedPostgres;
 import io.github.backstop.fleet.ports.PortActivity;
@@ -132,6 +133,11 @@ public final class TestServer implements AutoCloseable {
 
     public String text(String target, Caller caller) {
         return api.send(Http.get("/api", target).header("Accept", "text/plain").as(caller)).body.toString();
+    }
+
+    public String commandText(String target) {
+        return api.send(Http.get("/api", target).header("Accept", "text/plain").header(Audience.HEADER, "command")
+                .as(Http.OPERATOR)).body.toString();
     }
 
     private Http exchange(String line, Caller caller) {

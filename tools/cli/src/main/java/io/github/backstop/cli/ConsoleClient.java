@@ -16,7 +16,6 @@ import java.util.Base64;
 final class ConsoleClient {
 
     private static final Duration CONNECT = Duration.ofSeconds(10);
-    private static final String TOKEN = "token: ";
     private static final String BEARER = "Bearer ";
 
     private final URI url;
@@ -56,12 +55,9 @@ final class ConsoleClient {
         if (authorization.startsWith(BEARER)) {
             return send(change);
         }
-        ConsoleAnswer session = get("api/session", false);
-        String token = session.text().lines().filter(line -> line.startsWith(TOKEN)).findFirst().orElse("");
-        if (session.status() != 200 || token.isEmpty()) {
-            return session;
-        }
-        return send(change.header("X-Backstop-Token", token.substring(TOKEN.length())));
+        ConsoleAnswer session = get("api/session", true);
+        return session.status() != 200 ? session.withMessageOnly()
+                : send(change.header("X-Backstop-Token", session.json().getString("token")));
     }
 
     private ConsoleAnswer send(HttpRequest.Builder request) throws IOException, InterruptedException {
@@ -70,7 +66,7 @@ final class ConsoleClient {
 
     private HttpRequest.Builder request(String path, boolean json) {
         return HttpRequest.newBuilder(url.resolve(path)).timeout(timeout).header("Authorization", authorization)
-                .header("X-Backstop-Audience", "command") // so that a refusal names options, and not parameters
+                .header("X-Backstop-Audience", "command") // for its layout, and for refusals that name options
                 .header("Accept", json ? "application/json" : "text/plain");
     }
 }

@@ -67,7 +67,8 @@ class BackstopCommandTest {
         if (session) {
             exchange.getResponseHeaders().add("Set-Cookie", "BACKSTOP=c00kie; Path=/backstop; HttpOnly");
         }
-        byte[] body = (session ? "user: alice\nrole: backstop-operator\ntoken: t0ken\n" : "what the server says\n")
+        byte[] body = (session ? "{\"user\":\"alice\",\"token\":\"t0ken\"}"
+                : path.contains("group=") ? "{\"total\":1}" : "what the server says\n")
                 .getBytes(StandardCharsets.UTF_8);
         exchange.getResponseHeaders().add("Connection", "close"); // a reused one waits for a delayed ACK
         exchange.sendResponseHeaders(known ? session ? 200 : status : 401, body.length);
@@ -88,16 +89,15 @@ class BackstopCommandTest {
         assertThat(out.toString(StandardCharsets.UTF_8)).contains("what the server says");
     }
 
-    @ParameterizedTest
-    @CsvSource({"X-Other, 'names no release, as those before 0.6.0.'", "X-Backstop-Release, the console is 9.9.9."})
-    void aConsoleOfAnotherReleaseIsNamed(String header, String notice) throws Exception {
+    @Test
+    void aConsoleOfAnotherReleaseIsNamed() throws Exception {
         server.createContext("/backstop/api/fleet/servers", exchange -> {
-            exchange.getResponseHeaders().add(header, "9.9.9");
+            exchange.getResponseHeaders().add("X-Backstop-Release", "9.9.9");
             answer(exchange);
         });
 
         assertThat(run("servers")).isEqualTo(ExitCode.DONE);
-        assertThat(err.toString(StandardCharsets.UTF_8)).contains(notice);
+        assertThat(err.toString(StandardCharsets.UTF_8)).contains("the console is 9.9.9.");
     }
 
     @ParameterizedTest
@@ -237,6 +237,32 @@ class BackstopCommandTest {
         assertThat(err.toString()).contains("Login failed", "Check the user name and the password");
         assertThat(run("stop", "LP")).isEqualTo(ExitCode.NOT_LOGGED_IN);
         assertThat(asked).containsExactly("GET /backstop/api/session");
+    }
+
+    @Test
+    void aChangeThatWasNeverSentIsNotDone() throws Exception {
+        server.createContext("/backstop/api/session", exchange -> {
+            exchange.sendResponseHeaders(200, 0);
+            exchange.getResponseBody().write("<html>Sign in</html>".getBytes(StandardCharsets.UTF_8));
+            exchange.close();
+        });
+
+        assertThat(run("stop", "LP")).isEqualTo(ExitCode.UNREACHABLE);
+        assertThat(err.toString()).contains("no console answers at http://127.0.0.1");
+        assertThat(asked).isEmpty();
+    }
+
+    @Test
+    void aRefusedSessionIsToldInWords() throws Exception {
+        server.createContext("/backstop/api/session", exchange -> {
+            exchange.getResponseHeaders().add("Content-Type", "application/json;charset=UTF-8");
+            exchange.sendResponseHeaders(403, 0);
+            exchange.getResponseBody().write("{\"message\":\"No role.\"}".getBytes(StandardCharsets.UTF_8));
+            exchange.close();
+        });
+
+        assertThat(run("stop", "LP")).isEqualTo(ExitCode.REFUSED);
+        assertThat(err.toString().strip()).isEqualTo("No role.");
     }
 
     @Test

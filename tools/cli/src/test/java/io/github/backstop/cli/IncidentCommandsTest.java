@@ -20,6 +20,7 @@ import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.json.JSONObject;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -33,21 +34,30 @@ class IncidentCommandsTest {
 
     private record Reply(int status, String outcome, String body) { }
 
+    private static final Reply DONE = new Reply(200, "done", "ok");
+
     private final Queue<Reply> replies = new ConcurrentLinkedQueue<>();
     private final List<String> asked = new CopyOnWriteArrayList<>();
     private final ByteArrayOutputStream out = new ByteArrayOutputStream();
     private final ByteArrayOutputStream err = new ByteArrayOutputStream();
+    private final JSONObject job = new JSONObject(Map.of("action", "MOVE", "dryRun", false, "ports", List.of(),
+            "started", "2026-01-02T03:04:05.678999Z"));
     private HttpServer server;
     private Map<String, String> environment;
 
     @BeforeEach
     void start(@TempDir Path directory) throws IOException {
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-        server.createContext("/api/session", exchange -> reply(exchange, new Reply(200, "", "token: t")));
+        server.createContext("/api/session", exchange -> reply(exchange, new Reply(200, "", "{\"token\":\"t\"}")));
         server.createContext("/", exchange -> {
+            if (exchange.getRequestURI().getPath().equals("/api/jobs/j1")
+                    && exchange.getRequestHeaders().getFirst("Accept").equals("application/json")) {
+                reply(exchange, new Reply(200, "done", job.toString()));
+                return;
+            }
             asked.add((exchange.getRequestMethod() + " " + exchange.getRequestURI() + " "
                     + new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8)).strip());
-            reply(exchange, Objects.requireNonNullElse(replies.poll(), new Reply(200, "done", "ok")));
+            reply(exchange, Objects.requireNonNullElse(replies.poll(), DONE));
         });
         server.start();
         environment = Map.of("BACKSTOP_URL", "http://127.0.0.1:" + server.getAddress().getPort(), "BACKSTOP_USER",
@@ -166,7 +176,7 @@ class IncidentCommandsTest {
     void aGroupIsLookedForWhereTheCommandActs(String command) {
         Map.of("--fleet", "scope=fleet", "--port P", "port=P").forEach((option, parameter) -> {
             asked.clear();
-            replies.addAll(List.of(page(2), page(2), job("RESEND", false)));
+            replies.addAll(List.of(page(2), page(2)));
 
             assertThat(run(command + " --group g " + option)).isEqualTo(ExitCode.DONE);
             assertThat(asked).hasSizeGreaterThan(1).allMatch(request -> request.contains(parameter));
@@ -208,27 +218,23 @@ class IncidentCommandsTest {
         "job j1, 2, backstop failed-messages --from 2026-01-02T03:04:05.678Z",
         "resend-failed a, 0, run: backstop job j1"})
     void aResendReportsTheFailuresSinceItStarted(String command, int failed, String note) {
-        Reply job = command.contains("--json") ? new Reply(200, "done",
-                "{\"action\":\"RESEND\",\"dryRun\":false,\"started\":\"2026-01-02T03:04:05.678999Z\"}")
-                : job("RESEND", false);
-        replies.addAll(List.of(job, page(failed)));
+        job.put("action", "RESEND");
+        replies.addAll(List.of(DONE, page(failed)));
 
         assertThat(run(command)).isEqualTo(ExitCode.DONE);
         assertThat(asked).endsWith("GET /api/failed-messages?from=2026-01-02T03%3A04%3A05.678Z&most=1");
         assertThat(err.toString(StandardCharsets.UTF_8)).contains(note);
-        assertThat(out.toString(StandardCharsets.UTF_8).strip()).isEqualTo(job.body());
+        assertThat(out.toString(StandardCharsets.UTF_8).strip()).isEqualTo(DONE.body());
     }
 
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void onlyFailuresOnTheJobsPortsAreCounted(boolean json) {
-        String job = !json ? job("RESEND", false).body() + "\nports: A, lp/b" : "{\"action\":\"RESEND\","
-                + "\"dryRun\":false,\"started\":\"2026-01-02T03:04:05.678Z\",\"ports\":[\"A\",\"lp/b\"]}";
-        replies.addAll(List.of(new Reply(200, "done", job), page(0), page(3)));
+    @Test
+    void onlyFailuresOnTheJobsPortsAreCounted() {
+        job.put("action", "RESEND").put("ports", List.of("A", "lp/b, c"));
+        replies.addAll(List.of(DONE, page(0), page(3)));
 
-        assertThat(run(json ? "job j1 --json" : "job j1")).isEqualTo(ExitCode.DONE);
+        assertThat(run("job j1")).isEqualTo(ExitCode.DONE);
         assertThat(asked.subList(1, asked.size())).map(request -> request.replaceFirst(".*&", ""))
-                .containsExactly("port=A", "port=lp%2Fb");
+                .containsExactly("port=A", "port=lp%2Fb%2C%20c");
         assertThat(err.toString(StandardCharsets.UTF_8)).contains("3 messages failed", "--port lp/b")
                 .doesNotContain("No new failures", "--port A");
     }
@@ -247,7 +253,8 @@ class IncidentCommandsTest {
 
     @Test
     void aResendSucceedsEvenIfNewFailuresCannotBeCounted() {
-        replies.addAll(List.of(job("RESEND", false), new Reply(500, "", "broken")));
+        job.put("action", "RESEND");
+        replies.addAll(List.of(DONE, new Reply(500, "", "broken")));
 
         assertThat(run("resend-failed a")).isEqualTo(ExitCode.DONE);
         assertThat(err.toString(StandardCharsets.UTF_8)).contains("Could not check");
@@ -256,62 +263,10 @@ class IncidentCommandsTest {
     @ParameterizedTest
     @CsvSource({"RESEND, true", "MOVE, false"})
     void dryRunsAndMovesDoNotCountFailures(String action, boolean dryRun) {
-        replies.add(job(action, dryRun));
+        job.put("action", action).put("dryRun", dryRun);
 
         assertThat(run("job j1")).isEqualTo(ExitCode.DONE);
         assertThat(asked).hasSize(1);
-    }
-
-    @Test
-    void portsFitsEightyColumnsAndKeepsTheWholeMessageId() {
-        String id = "ID:" + "ab".repeat(24);
-        replies.add(new Reply(200, "", "name       state  stoppedBy  stateSince  destination  delivered  rolledBack  "
-                + "lastFailedMessageId  inputDepth  backoutDepth\n"
-                + "LP.ORDERS  STOPPED  POISON  2026-01-02T03:04:05.123456789Z  ORDERS  3  3  " + id + "  2  0\n"
-                + "lp/a b     STARTED  -       2026-01-02T03:04:06Z            A       70  0  -  -  -\n"));
-
-        assertThat(run("ports")).isEqualTo(ExitCode.DONE);
-        assertThat(out.toString(StandardCharsets.UTF_8).lines()).containsExactly(
-                "PORT       STATE    SINCE                 QUEUE   WAITING  BACKOUT  DELIVERED  CONDITION",
-                "LP.ORDERS  STOPPED  2026-01-02T03:04:05Z  ORDERS  2        0        3          -",
-                "  stopped by: POISON", "  failed deliveries: 3", "  last failed message: " + id,
-                "lp/a b     STARTED  2026-01-02T03:04:06Z  A       -        -        70         -");
-    }
-
-    @Test
-    void portsNamesTheProblemOfAStartedPort() {
-        replies.add(new Reply(200, "", "name  state    problem\nLP.A  STARTED  the bean cannot be created\n"));
-
-        assertThat(run("ports")).isEqualTo(ExitCode.DONE);
-        assertThat(out.toString(StandardCharsets.UTF_8).lines()).endsWith("  problem: the bean cannot be created");
-    }
-
-    @Test
-    void showPrintsEachSettingOnce() {
-        replies.add(new Reply(200, "", """
-                state: STOPPED
-                stateSince: 2026-01-02T03:04:05.123456789Z
-                settings.maximumRetries: 3
-                stalled: false
-                settingsInForce:
-                name            value  source        meaning
-                maximumRetries  3      admin object  Failed deliveries that stop the port.
-                """));
-
-        assertThat(run("show LP")).isEqualTo(ExitCode.DONE);
-        assertThat(out.toString(StandardCharsets.UTF_8).lines()).containsExactly("state: STOPPED",
-                "stateSince: 2026-01-02T03:04:05Z", "stalled: false", "", "SETTING         VALUE  SOURCE",
-                "maximumRetries  3      admin object");
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"ports --json", "show LP --json"})
-    void jsonKeepsItsFractions(String command) {
-        String json = "{\"stateSince\":\"2026-01-02T03:04:05.123456789Z\"}";
-        replies.add(new Reply(200, "", json));
-
-        assertThat(run(command)).isEqualTo(ExitCode.DONE);
-        assertThat(out.toString(StandardCharsets.UTF_8).strip()).isEqualTo(json);
     }
 
     @Test
@@ -367,12 +322,7 @@ class IncidentCommandsTest {
     }
 
     private static Reply page(int total) {
-        return new Reply(200, "done", "{\"messages\":[],\"total\":" + total + ",\"offset\":0}");
-    }
-
-    private static Reply job(String action, boolean dryRun) {
-        return new Reply(200, "done", "id: j1\naction: " + action + "\ndryRun: " + dryRun
-                + "\nstarted: 2026-01-02T03:04:05.678999Z");
+        return new Reply(200, "done", "{\"search\":{\"total\":7},\"total\":" + total + "}");
     }
 
     private static void reply(HttpExchange exchange, Reply reply) throws IOException {

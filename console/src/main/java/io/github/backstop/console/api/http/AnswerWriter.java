@@ -4,6 +4,8 @@ package io.github.backstop.console.api.http;
 import io.github.backstop.common.log.SafeText;
 import io.github.backstop.console.privacy.LimitedView;
 import io.github.backstop.console.security.Caller;
+import io.github.backstop.console.text.Audience;
+import io.github.backstop.console.text.CommandText;
 import io.github.backstop.console.text.PlainText;
 import io.github.backstop.console.web.ApiAnswer;
 import jakarta.json.JsonObject;
@@ -43,7 +45,11 @@ public class AnswerWriter implements ContainerResponseFilter {
 
     static byte[] bytes(Object whole, HttpServletRequest request) {
         Object answer = LimitedView.of(whole, Caller.of(request).operator());
-        return (ApiAnswer.wantsText(request) ? PlainText.of(PortTextView.of(RecordJson.object(TextViews.of(answer))))
-                : SafeText.line(RecordJson.object(answer))).getBytes(StandardCharsets.UTF_8);
+        if (!ApiAnswer.wantsText(request)) {
+            return SafeText.line(RecordJson.object(answer)).getBytes(StandardCharsets.UTF_8);
+        }
+        JsonObject shown = PortTextView.of(RecordJson.object(TextViews.of(answer)));
+        return (Audience.of(request) == Audience.COMMAND ? CommandText.of(shown) : PlainText.of(shown))
+                .getBytes(StandardCharsets.UTF_8);
     }
 }
