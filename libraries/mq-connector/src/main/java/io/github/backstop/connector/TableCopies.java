@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.connector;
 
+import io.github.backstop.common.DurableFiles;
 import java.io.IOException;
 import java.net.URL;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.UUID;
 
 /**
@@ -32,7 +32,7 @@ final class TableCopies {
         Path file = directory.resolve(name.substring(0, Math.min(name.length(), LONGEST_LABEL))
                 + UUID.nameUUIDFromBytes(content) + ".json");
         if (!Files.exists(file)) {
-            Files.move(Files.write(directory.resolve("draft"), content), file, StandardCopyOption.ATOMIC_MOVE);
+            DurableFiles.write(file, directory.resolve("draft"), out -> out.write(content));
             file.toFile().deleteOnExit();
         }
         return file.toUri().toURL();

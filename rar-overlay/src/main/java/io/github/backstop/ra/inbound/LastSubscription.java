@@ -5,19 +5,18 @@ import com.ibm.mq.MQException;
 import com.ibm.mq.MQQueue;
 import com.ibm.mq.MQQueueManager;
 import com.ibm.mq.constants.CMQC;
+import io.github.backstop.common.DurableFiles;
 import io.github.backstop.common.log.Counted;
 import io.github.backstop.common.property.InvalidPropertyException;
 import io.github.backstop.ra.config.AdapterProperties;
 import io.github.backstop.ra.mq.SideConnections;
 import java.io.IOException;
+import java.io.OutputStreamWriter;
 import java.io.Reader;
-import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.UUID;
@@ -100,12 +99,10 @@ public final class LastSubscription {
         values.setProperty(QUEUE, queue);
         Path file = file(queueManagerId);
         try {
-            StringWriter text = new StringWriter();
-            values.store(text, "How this server last opened a durable subscription");
-            Files.createDirectories(directory);
-            Path draft = Files.createTempFile(directory, "", ".draft");
-            Files.writeString(draft, text.toString(), StandardOpenOption.WRITE, StandardOpenOption.SYNC);
-            Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
+            DurableFiles.createDirectories(directory);
+            DurableFiles.write(file, Files.createTempFile(directory, "", ".draft"), out -> values.store(
+                    new OutputStreamWriter(out, StandardCharsets.UTF_8),
+                    "How this server last opened a durable subscription"));
         } catch (IOException e) {
             InboundLog.SUBSCRIPTION_NOT_KEPT.log(port, file, e);
         }

@@ -1,16 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.xa;
 
-import io.github.backstop.platform.recovery.Directories;
-import java.io.FileOutputStream;
+import io.github.backstop.common.DurableFiles;
 import java.io.IOException;
+import java.io.OutputStreamWriter;
 import java.io.StringReader;
-import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -79,21 +77,10 @@ final class DecisionFile {
         if (!decision.prepared()) {
             values.put("prepared", "false");
         }
-        StringWriter text = new StringWriter();
-        values.store(text, "Backstop deletes this file when the queue manager has confirmed the outcome.");
-        Directories.create(directory.toAbsolutePath());
-        Path draft = Files.createTempFile(directory, "draft", ".tmp");
-        try {
-            // not a channel: that would fail on a thread that the server has interrupted
-            try (FileOutputStream out = new FileOutputStream(draft.toFile())) {
-                out.write(text.toString().getBytes(StandardCharsets.UTF_8));
-                out.getFD().sync();
-            }
-            Files.move(draft, directory.resolve(name(decision.branch())), StandardCopyOption.ATOMIC_MOVE);
-            Directories.sync(directory);
-        } finally {
-            Files.deleteIfExists(draft);
-        }
+        DurableFiles.createDirectories(directory);
+        DurableFiles.write(directory.resolve(name(decision.branch())), Files.createTempFile(directory, "draft", ".tmp"),
+                out -> values.store(new OutputStreamWriter(out, StandardCharsets.UTF_8),
+                        "Backstop deletes this file when the queue manager has confirmed the outcome."));
     }
 
     /** Unlike {@link Files#isDirectory}, throws if that cannot be told, as with a link to a volume that is gone. */

@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.port.journal;
 
+import io.github.backstop.common.DurableFiles;
 import java.io.IOException;
 import java.net.URLDecoder;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.UUID;
 import java.util.function.Consumer;
@@ -30,13 +30,10 @@ public record JournalSpool(Path directory) {
         if (entries.isEmpty()) {
             return;
         }
-        Path file = Files.createTempFile(directory, "entries-", ".tmp");
-        try {
-            Files.write(file, entries.stream().map(JournalSpool::encode).toList());
-            Files.move(file, directory.resolve(UUID.randomUUID() + SUFFIX), StandardCopyOption.ATOMIC_MOVE);
-        } finally {
-            Files.deleteIfExists(file);
-        }
+        String lines = entries.stream().map(entry -> encode(entry) + "\n").collect(Collectors.joining());
+        DurableFiles.write(directory.resolve(UUID.randomUUID() + SUFFIX),
+                Files.createTempFile(directory, "entries-", ".tmp"),
+                out -> out.write(lines.getBytes(StandardCharsets.UTF_8)));
     }
 
     /** Removes the files and passes on their entries. A damaged line becomes an entry without fields. */

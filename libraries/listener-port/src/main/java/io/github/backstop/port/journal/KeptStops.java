@@ -1,17 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.port.journal;
 
+import io.github.backstop.common.DurableFiles;
 import io.github.backstop.common.log.LogMessage;
 import io.github.backstop.formats.text.TextFormat;
 import io.github.backstop.formats.text.TextReader;
 import java.io.IOException;
 import java.io.StringReader;
-import java.nio.channels.Channels;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.util.Map;
 import java.util.Properties;
 
@@ -76,15 +73,7 @@ public final class KeptStops {
         Properties stops = new Properties();
         stops.putAll(operators);
         PrivateDirectory.create(file.getParent());
-        Path fresh = Files.createTempFile(file.getParent(), "fleet-stops", ".new");
-        try {
-            try (FileChannel channel = FileChannel.open(fresh, StandardOpenOption.WRITE)) {
-                stops.store(Channels.newOutputStream(channel), "Ports that are stopped on all servers, and by whom.");
-                channel.force(true);
-            }
-            Files.move(fresh, file, StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.ATOMIC_MOVE);
-        } finally {
-            Files.deleteIfExists(fresh);
-        }
+        DurableFiles.write(file, Files.createTempFile(file.getParent(), "fleet-stops", ".new"),
+                out -> stops.store(out, "Ports that are stopped on all servers, and by whom."));
     }
 }

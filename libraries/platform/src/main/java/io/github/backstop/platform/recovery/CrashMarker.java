@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.platform.recovery;
 
+import io.github.backstop.common.DurableFiles;
 import io.github.backstop.platform.PayaraResync;
 import java.io.FileInputStream;
 import java.io.FileOutputStream;
@@ -142,7 +143,7 @@ public final class CrashMarker {
     }
 
     private void append(String line) throws IOException {
-        Directories.create(file.toAbsolutePath().getParent());
+        DurableFiles.createDirectories(file.toAbsolutePath().getParent());
         if (Files.exists(file) && !Files.isRegularFile(file)) {
             throw new IOException("it is not a regular file");
         }
@@ -152,7 +153,7 @@ public final class CrashMarker {
             out.write(('\n' + line).getBytes(StandardCharsets.US_ASCII));
             out.getFD().sync();
         }
-        Directories.sync(file.toAbsolutePath().getParent());
+        DurableFiles.syncParent(file);
     }
 
     /** For an orderly stop. A copy with an undecided branch stays a user, so that no other deletes the file. */

@@ -1,14 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.platform.recovery;
 
+import io.github.backstop.common.DurableFiles;
 import io.github.backstop.platform.PayaraNodeId;
 import java.io.FileInputStream;
-import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.Optional;
 import java.util.Properties;
 import javax.transaction.xa.Xid;
@@ -60,14 +59,7 @@ record SavedNodeId(String host, String id, String previous) {
         keys.setProperty("id", id);
         keys.setProperty("previous", previous);
         keys.setProperty("checksum", checksum());
-        Path directory = file.toAbsolutePath().getParent();
-        Path draft = directory.resolve(file.getFileName() + ".draft");
-        Directories.create(directory);
-        try (FileOutputStream out = new FileOutputStream(draft.toFile())) {
-            keys.store(out, null);
-            out.getFD().sync();
-        }
-        Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
-        Directories.sync(directory);
+        DurableFiles.createDirectories(file.toAbsolutePath().getParent());
+        DurableFiles.write(file, Path.of(file + ".draft"), out -> keys.store(out, null));
     }
 }

@@ -1,22 +1,20 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.runtime.retention;
 
+import io.github.backstop.common.DurableFiles;
 import io.github.backstop.port.event.PortLog;
 import io.github.backstop.port.event.PortMessage;
 import io.github.backstop.port.state.StoppedBy;
 import io.github.backstop.port.status.PortStatus.Scope;
 import io.github.backstop.port.status.StopWording;
 import java.io.IOException;
+import java.io.OutputStreamWriter;
 import java.io.StringReader;
-import java.io.StringWriter;
-import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.Optional;
@@ -139,22 +137,9 @@ public final class StateFile implements StateMemory {
         }
         kept.setProperty("since", left.since().toString());
         kept.setProperty("reason", left.reason());
-        Files.createDirectories(file.getParent());
-        Path fresh = file.resolveSibling(file.getFileName() + ".new");
-        write(fresh, kept);
-        Files.move(fresh, file, StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.ATOMIC_MOVE);
-    }
-
-    private static void write(Path to, Properties kept) throws IOException {
-        StringWriter text = new StringWriter();
-        kept.store(text, "How the port was left. Delete this file, and the port starts as initialState says.");
-        try (FileChannel channel = FileChannel.open(to, StandardOpenOption.CREATE, StandardOpenOption.WRITE,
-                StandardOpenOption.TRUNCATE_EXISTING)) {
-            ByteBuffer bytes = StandardCharsets.UTF_8.encode(text.toString());
-            while (bytes.hasRemaining()) {
-                channel.write(bytes);
-            }
-            channel.force(true);
-        }
+        DurableFiles.createDirectories(file.getParent());
+        DurableFiles.write(file, Path.of(file + ".new"), out -> kept.store(
+                new OutputStreamWriter(out, StandardCharsets.UTF_8),
+                "How the port was left. Delete this file, and the port starts as initialState says."));
     }
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.command.client;
 
+import io.github.backstop.common.DurableFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -38,7 +39,7 @@ final class Replacements implements AutoCloseable {
             }
         }
         for (Map.Entry<Path, Path> draft : drafts.entrySet()) {
-            Files.move(draft.getValue(), draft.getKey(), StandardCopyOption.ATOMIC_MOVE);
+            DurableFiles.replace(draft.getKey(), draft.getValue());
         }
     }
 

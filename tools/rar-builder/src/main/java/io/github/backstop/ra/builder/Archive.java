@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.builder;
 
+import io.github.backstop.common.DurableFiles;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.zip.ZipEntry;
@@ -63,10 +63,8 @@ final class Archive {
     static void replace(Map<String, byte[]> entries, Path target) throws IOException {
         Path partial = target.resolveSibling(target.getFileName() + "." + ProcessHandle.current().pid() + ".part");
         try {
-            write(entries, Files.newOutputStream(partial));
-            Files.move(partial, target, StandardCopyOption.ATOMIC_MOVE);
+            DurableFiles.write(target, partial, out -> write(entries, out));
         } catch (IOException e) {
-            Files.deleteIfExists(partial);
             throw new IOException(target + " cannot be written: " + e, e);
         }
     }
