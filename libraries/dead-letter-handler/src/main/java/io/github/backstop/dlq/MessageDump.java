@@ -3,9 +3,11 @@ package io.github.backstop.dlq;
 
 import com.ibm.mq.MQMessage;
 import com.ibm.mq.constants.CMQC;
+import io.github.backstop.common.log.HexDump;
 import io.github.backstop.common.log.SafeText;
 import io.github.backstop.common.privacy.Privacy;
 import io.github.backstop.connector.move.MessageCopies;
+import io.github.backstop.formats.DataRepresentation;
 import io.github.backstop.formats.DeadLetterHeader;
 import io.github.backstop.formats.Feedback;
 import io.github.backstop.formats.Format;
@@ -16,6 +18,7 @@ import io.github.backstop.formats.MessageType;
 import io.github.backstop.formats.NameValueFolder;
 import io.github.backstop.formats.ReportOption;
 import io.github.backstop.formats.RulesAndFormattingHeader2;
+import java.nio.ByteBuffer;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -130,7 +133,16 @@ final class MessageDump {
         int read = letter.data().length - walk.bodyOffset();
         byte[] body = privacy.ofAnyPort().body(Arrays.copyOfRange(letter.data(), walk.bodyOffset(),
                 walk.bodyOffset() + (int) Math.min(read, (long) most + Privacy.LOOKAHEAD)), charset());
-        lines.addAll(HexLines.of(Arrays.copyOf(body, Math.min(most, read)), walk.representation()));
+        byte[] shown = Arrays.copyOf(body, Math.min(most, read));
+        HexDump.of(shown, charsetOf(shown, walk.representation())).lines().forEach(line -> lines.add("  " + line));
+    }
+
+    private static Charset charsetOf(byte[] bytes, DataRepresentation representation) {
+        try {
+            return representation.charsetOf(ByteBuffer.wrap(bytes));
+        } catch (FormatException unknown) {
+            return StandardCharsets.US_ASCII;
+        }
     }
 
     private Charset charset() {

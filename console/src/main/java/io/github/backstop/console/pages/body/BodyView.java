@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.console.pages.body;
 
+import io.github.backstop.common.log.HexDump;
 import io.github.backstop.formats.internal.TextCut;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;

@@ -4,6 +4,7 @@ package io.github.backstop.console.pages.body;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.github.backstop.common.log.HexDump;
 import io.github.backstop.fleet.queues.MessageContent;
 import java.nio.ByteBuffer;
 import java.nio.charset.Charset;
@@ -71,8 +72,8 @@ class BodyViewTest {
     @Test
     void binaryIsHexBesideTextInTheChosenCodePage() {
         byte[] ebcdic = "ORD\0".getBytes(Charset.forName("IBM500"));
-        assertThat(text(BodyView.of(ebcdic, true, "", ""))).matches("000000  d6 d9 c4 00 +\\.{4}");
-        assertThat(text(BodyView.of(ebcdic, true, "IBM500", "hex"))).matches("000000  d6 d9 c4 00 +ORD\\.");
+        assertThat(text(BodyView.of(ebcdic, true, "", ""))).matches("00000000  d6 d9 c4 00 +\\.{4}");
+        assertThat(text(BodyView.of(ebcdic, true, "IBM500", "hex"))).matches("00000000  d6 d9 c4 00 +ORD\\.");
         assertThatThrownBy(() -> BodyView.of(ebcdic, true, "a b", "")).hasMessage("Unknown code page a b.");
     }
 

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.github.backstop.console.pages.body;
+package io.github.backstop.common.log;
 
-import io.github.backstop.common.log.SafeText;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
 import java.nio.charset.Charset;
@@ -11,13 +10,13 @@ import java.util.HexFormat;
 import java.util.StringJoiner;
 
 /** Bytes in hexadecimal, beside their text in a code page. */
-final class HexDump {
+public final class HexDump {
 
     private static final int ROW = 16;
 
     private HexDump() { }
 
-    static String of(byte[] bytes, Charset charset) {
+    public static String of(byte[] bytes, Charset charset) {
         // one decoder for all rows, because a character may span two
         CharsetDecoder decoder = charset.newDecoder().replaceWith(".").onMalformedInput(CodingErrorAction.REPLACE)
                 .onUnmappableCharacter(CodingErrorAction.REPLACE);
@@ -27,7 +26,7 @@ final class HexDump {
             int end = Math.min(start + ROW, bytes.length);
             CharBuffer text = CharBuffer.allocate(4 * ROW);
             decoder.decode(input.limit(end), text, end == bytes.length);
-            rows.add("%06x  %-47s  %s".formatted(start, HexFormat.ofDelimiter(" ").formatHex(bytes, start, end),
+            rows.add("%08x  %-47s  %s".formatted(start, HexFormat.ofDelimiter(" ").formatHex(bytes, start, end),
                     SafeText.dotted(text.flip().toString())));
         }
         return rows.toString();
