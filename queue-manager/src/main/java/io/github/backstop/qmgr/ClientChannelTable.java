@@ -7,7 +7,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
-import java.util.stream.Collectors;
+import java.util.Map;
+import org.json.JSONObject;
 
 /**
  * A client channel definition table (CCDT) in JSON: where applications find their queue managers (rule C-41).
@@ -45,55 +46,28 @@ public record ClientChannelTable(List<ClientChannel> channels) {
 
     /** As IBM's clients read it. */
     public String json() {
-        return channels.stream().map(ClientChannelTable::json)
-                .collect(Collectors.joining(",\n", "{\"channel\": [\n", "\n]}\n"));
+        return new JSONObject().put("channel", channels.stream().map(ClientChannelTable::json).toList()).toString(2)
+                + "\n";
     }
 
-    private static String json(ClientChannel channel) {
-        return """
-                  {
-                    "name": %s,
-                    "type": "clientConnection",
-                    "clientConnection": {
-                      "connection": [%s],
-                      "queueManager": %s
-                    },
-                    "connectionManagement": {
-                      "clientWeight": %d,
-                      "affinity": %s,
-                      "defaultReconnect": %s
-                    },
-                    "transmissionSecurity": {
-                      "cipherSpecification": %s,
-                      "certificatePeerName": %s
-                    }
-                  }""".formatted(text(channel.name()),
-                channel.connections().stream().map(ClientChannelTable::connection).collect(Collectors.joining(", ")),
-                text(channel.queueManager()), channel.weight(), text(word(channel.affinity())),
-                text(channel.reconnect() == ClientChannel.Reconnect.QMGR ? "queueManager"
-                        : word(channel.reconnect())),
-                text(channel.cipherSpec()), text(channel.peerName())).indent(2).stripTrailing();
+    private static Map<String, Object> json(ClientChannel channel) {
+        return Map.of("name", channel.name(), "type", "clientConnection",
+                "clientConnection", Map.of("queueManager", channel.queueManager(),
+                        "connection", channel.connections().stream().map(ClientChannelTable::connection).toList()),
+                "connectionManagement", Map.of("clientWeight", channel.weight(), "affinity", word(channel.affinity()),
+                        "defaultReconnect", channel.reconnect() == ClientChannel.Reconnect.QMGR ? "queueManager"
+                                : word(channel.reconnect())),
+                "transmissionSecurity", Map.of("cipherSpecification", channel.cipherSpec(),
+                        "certificatePeerName", channel.peerName()));
     }
 
     private static String word(Enum<?> value) {
         return value.name().toLowerCase(Locale.ROOT);
     }
 
-    private static String connection(String connection) {
+    private static Map<String, Object> connection(String connection) {
         int bracket = connection.indexOf('(');
-        return "{\"host\": " + text(connection.substring(0, bracket)) + ", \"port\": "
-                + Integer.parseInt(connection.substring(bracket + 1, connection.length() - 1)) + '}';
-    }
-
-    private static String text(String value) {
-        StringBuilder quoted = new StringBuilder("\"");
-        for (char c : value.toCharArray()) {
-            if (c < ' ') {
-                quoted.append(String.format("\\u%04x", (int) c));
-            } else {
-                quoted.append(c == '"' || c == '\\' ? "\\" : "").append(c);
-            }
-        }
-        return quoted.append('"').toString();
+        return Map.of("host", connection.substring(0, bracket),
+                "port", Integer.parseInt(connection.substring(bracket + 1, connection.length() - 1)));
     }
 }

@@ -14,9 +14,10 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Callable;
-import java.util.stream.Collectors;
+import org.json.JSONObject;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.IVersionProvider;
 import picocli.CommandLine.Mixin;
@@ -85,9 +86,8 @@ public final class QueueManagerCommand implements Callable<Integer> {
         }
         Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(queueManager), "backstop-stop"));
         print(queueManager.name() + " listening on " + queueManager.address(),
-                "\"name\":%s,\"state\":\"listening\",\"address\":%s,\"port\":%s,\"warnings\":%s".formatted(
-                        quote(queueManager.name()), quote(queueManager.address()), queueManager.port(),
-                        queueManager.scriptWarnings().stream().map(QueueManagerCommand::quote).toList()));
+                Map.of("name", queueManager.name(), "state", "listening", "address", queueManager.address(),
+                        "port", queueManager.port(), "warnings", queueManager.scriptWarnings()));
         if (prompt) {
             prompt(queueManager);
         }
@@ -118,7 +118,7 @@ public final class QueueManagerCommand implements Callable<Integer> {
         }
         try {
             String line = hashed(userToHash, new BufferedReader(TextReader.of(System.in, STANDARD_INPUT, PASSWORD)));
-            print(line, "\"line\":" + quote(line));
+            print(line, Map.of("line", line));
             return 0;
         } catch (IllegalArgumentException e) {
             throw wrongArgument(e.getMessage());
@@ -150,7 +150,7 @@ public final class QueueManagerCommand implements Callable<Integer> {
         } catch (InterruptedException e) {
             queueManager.close();
         }
-        print(queueManager.name() + " stopped", "\"name\":" + quote(queueManager.name()) + ",\"state\":\"stopped\"");
+        print(queueManager.name() + " stopped", Map.of("name", queueManager.name(), "state", "stopped"));
     }
 
     private ParameterException wrongArgument(String message) {
@@ -162,15 +162,9 @@ public final class QueueManagerCommand implements Callable<Integer> {
         return exitCode;
     }
 
-    private void print(String text, String jsonMembers) {
+    private void print(String text, Map<String, Object> fields) {
         PrintWriter out = spec.commandLine().getOut();
-        out.println(json ? "{" + jsonMembers + "}" : text);
+        out.println(json ? new JSONObject(fields).toString() : text);
         out.flush();
-    }
-
-    private static String quote(String text) {
-        return text.chars()
-                .mapToObj(c -> c < ' ' || c > '~' || c == '"' || c == '\\' ? "\\u%04x".formatted(c) : "" + (char) c)
-                .collect(Collectors.joining("", "\"", "\""));
     }
 }

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.qmgr;
 
+import java.io.PrintWriter;
+import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import picocli.CommandLine;
 import picocli.CommandLine.MissingParameterException;
@@ -16,6 +18,7 @@ public final class StandaloneQueueManager {
 
     public static void main(String... arguments) throws InterruptedException {
         CommandLine line = commandLine(new QueueManagerCommand());
+        line.setOut(new PrintWriter(System.out, true, StandardCharsets.UTF_8)); // as JSON is, in every locale
         line.getCommandSpec().usageMessage().synopsisHeading("usage: ");
         line.setParameterExceptionHandler((wrong, all) -> {
             line.getErr().println(explain(wrong));

@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.net.URISyntaxException;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.json.JSONObject;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -44,7 +45,8 @@ class ConnectingExamplesTest {
     void theTableOfTheChapterIsWhatIsWritten() throws Exception {
         ClientChannel shop = new ClientChannel("SHOP.SVRCONN", "QM1", List.of("mq1.example(1414)", "mq2.example(1414)"),
                 0, ClientChannel.Affinity.PREFERRED, ClientChannel.Reconnect.YES, "ANY_TLS12_OR_HIGHER", "CN=QM1");
-        assertThat(new ChapterPrograms("queue-manager/docs/connecting.md").text())
-                .contains("```json\n" + ClientChannelTable.of(shop).json() + "```\n");
+        String shown = new ChapterPrograms("queue-manager/docs/connecting.md").text().split("```json", 2)[1];
+
+        assertThat(new JSONObject(ClientChannelTable.of(shop).json()).toMap()).isEqualTo(new JSONObject(shown).toMap());
     }
 }

@@ -5,9 +5,9 @@ import io.github.backstop.common.property.PropertyDefinition;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Objects;
+import org.json.JSONArray;
+import org.json.JSONObject;
 
 /** Writes Boot's configuration metadata from the property tables. The build runs it. */
 public final class PropertyMetadata {
@@ -16,23 +16,23 @@ public final class PropertyMetadata {
 
     /** @param arguments the file to write */
     public static void main(String[] arguments) throws IOException {
-        List<String> entries = new ArrayList<>();
-        StarterProperties.ALL.forEach(property -> entries.add(entry(property)));
-        entries.add(entry("backstop.ports", "java.util.Map<java.lang.String,java.lang.Object>", "Values for one "
+        JSONArray entries = new JSONArray();
+        StarterProperties.ALL.forEach(property -> entries.put(entry(property)));
+        entries.put(entry("backstop.ports", "java.util.Map<java.lang.String,java.lang.Object>", "Values for one "
                 + "port, as backstop.ports.NAME.PROPERTY. NAME is the listener's id, or else its destination.", ""));
-        entries.add(entry(StarterProperties.HEALTH_DOWN, "java.util.List<java.lang.String>",
+        entries.put(entry(StarterProperties.HEALTH_DOWN, "java.util.List<java.lang.String>",
                 "The causes for which a port makes the application's health DOWN, such as POISON or STALLED.",
                 String.join(",", PortsHealth.DEFAULT)));
-        entries.add(entry(BackstopAutoConfiguration.PORTS_HEALTH, "java.lang.Boolean",
+        entries.put(entry(BackstopAutoConfiguration.PORTS_HEALTH, "java.lang.Boolean",
                 "Whether to enable the health component listenerPorts.", "true"));
-        entries.add(entry(BackstopAutoConfiguration.CONDITIONS_HEALTH, "java.lang.Boolean",
+        entries.put(entry(BackstopAutoConfiguration.CONDITIONS_HEALTH, "java.lang.Boolean",
                 "Whether to enable the health component listenerPortConditions.", "true"));
         Path file = Path.of(arguments[0]);
         Files.createDirectories(file.getParent());
-        Files.writeString(file, "{\"properties\": [\n" + String.join(",\n", entries) + "\n]}\n");
+        Files.writeString(file, new JSONObject().put("properties", entries).toString(2) + "\n");
     }
 
-    private static String entry(PropertyDefinition<?> property) {
+    private static JSONObject entry(PropertyDefinition<?> property) {
         boolean time = property.unit().endsWith("seconds");
         String usual = StarterProperties.DEFAULTS.getOrDefault(property.name(),
                 Objects.toString(property.defaultValue(), ""));
@@ -42,12 +42,8 @@ public final class PropertyMetadata {
                         + property.interaction()).strip(), usual);
     }
 
-    private static String entry(String name, String type, String description, String usual) {
-        return "  {\"name\": " + quoted(name) + ", \"type\": " + quoted(type) + ", \"description\": "
-                + quoted(description) + (usual.isEmpty() ? "" : ", \"defaultValue\": " + quoted(usual)) + "}";
-    }
-
-    private static String quoted(String text) {
-        return '"' + text.replace("\\", "\\\\").replace("\"", "\\\"") + '"';
+    private static JSONObject entry(String name, String type, String description, String usual) {
+        return new JSONObject().put("name", name).put("type", type).put("description", description)
+                .putOpt("defaultValue", usual.isEmpty() ? null : usual);
     }
 }
