@@ -27,7 +27,7 @@ class BackstopTest {
     void helpListsEveryCommandUnderATask() {
         assertThat(CommandRun.of("--help").out()).containsSubsequence("Start here:", "  qmgr ", "  put ", "  ports ",
                 "  check ", "Watch and control ports:",
-                "Find failed messages:", "  failed-messages ", "Set up and test:", "  migrate ", "Exit codes:")
+                "Find messages:", "  failed-messages ", "Set up and test:", "  migrate ", "Exit codes:")
                 .doesNotContain("Other commands", "Commands:");
     }
 
