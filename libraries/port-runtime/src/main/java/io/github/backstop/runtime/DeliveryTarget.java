@@ -8,7 +8,5 @@ public interface DeliveryTarget {
     String beanClass();
 
     /** Whether its sessions may enter the port and then wait for a message, which must not show as a delivery. */
-    default boolean waitsInside() {
-        return false;
-    }
+    boolean waitsInside();
 }

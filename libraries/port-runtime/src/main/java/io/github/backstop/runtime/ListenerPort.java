@@ -141,14 +141,6 @@ public final class ListenerPort implements AutoCloseable {
         return guarded.read(() -> guarded.deliveries.snapshot(guarded.state(), guarded.settings()));
     }
 
-    /**
-     * What is known of the queues and the bean under the settings in force, for an explanation: by the names of
-     * {@code SituationProperties}. Asks the queue manager, and may wait for it.
-     */
-    public Map<String, String> surroundings() {
-        return surroundings(snapshot().settings());
-    }
-
     /** As {@link #surroundings()}, under other settings. */
     public Map<String, String> surroundings(PortSettings settings) {
         return surroundings.apply(settings);

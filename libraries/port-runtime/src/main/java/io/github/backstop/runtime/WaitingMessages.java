@@ -53,12 +53,6 @@ public final class WaitingMessages {
      */
     public record Group(String id, long count, Instant firstMove, String title, String frame, String codes,
             boolean mixed, String example, String pattern) {
-
-        /** As up to 0.12.0. */
-        public Group(String id, long count, Instant firstMove, String title, String frame, String codes,
-                boolean mixed, String example) {
-            this(id, count, firstMove, title, frame, codes, mixed, example, "");
-        }
     }
 
     private final GuardedState guarded;

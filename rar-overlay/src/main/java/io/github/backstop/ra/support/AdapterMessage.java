@@ -106,10 +106,6 @@ public enum AdapterMessage {
         this.pattern = pattern;
     }
 
-    public String id() {
-        return id;
-    }
-
     public String text(Object... facts) {
         return id + " " + SafeText.line(String.format(pattern, Privacy.ofThisServer().exceptionsIn(facts)));
     }

@@ -10,8 +10,4 @@ package io.github.backstop.common.property;
  * @param unit    of the value, such as "seconds"; or empty
  */
 public record SettingInForce(String name, String value, SettingSource source, String meaning, String unit) {
-
-    public SettingInForce(String name, String value, SettingSource source, String meaning) {
-        this(name, value, source, meaning, "");
-    }
 }

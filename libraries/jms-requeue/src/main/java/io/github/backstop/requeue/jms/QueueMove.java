@@ -38,11 +38,6 @@ public final class QueueMove {
     public record Request(String subject, Message message, int failures, Places places, boolean discards,
                           boolean keepsAll, Map<String, String> details) { }
 
-    /** @param connection may be null if there is no place to move it to */
-    public QueueMove(Request request, RequeueConnection connection) {
-        this(request, connection, Optional.empty());
-    }
-
     /**
      * A move that sends no second copy if an earlier attempt has left one.
      *

@@ -47,10 +47,6 @@ public final class PortSettings {
         return new Builder();
     }
 
-    public String listenerPort() {
-        return values.get(PortProperties.LISTENER_PORT);
-    }
-
     /** -1 = never stop, else 0 or more; default 0 (C3). */
     public int maximumRetries() {
         return values.get(PortProperties.MAXIMUM_RETRIES);

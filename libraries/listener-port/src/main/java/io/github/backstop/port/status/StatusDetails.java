@@ -43,12 +43,6 @@ public record StatusDetails(Set<Trait> traits, Fault fault, Fault failure, Fault
         EXPIRING
     }
 
-    /** For 0.13.0's console, which gets this class from the adapter under Payara's global class-loading policy. */
-    public StatusDetails(Set<Trait> traits, Fault fault, Fault failure, Fault refusedMove, Limits limits,
-            String exception) {
-        this(traits, fault, failure, refusedMove, limits, exception, "");
-    }
-
     /** Reads what {@link #fields} gives. Any key may be missing. */
     public static StatusDetails read(Map<String, String> fields) {
         List<String> names = List.of(fields.getOrDefault("traits", "").split(","));
