@@ -89,7 +89,7 @@ public class JournalResource {
         List<String> leftOut = ports.stream().flatMap(one -> one.leftOut().stream()).distinct().toList();
         if (!leftOut.isEmpty()) {
             throw new PortRefusedException(done + " These may still remember it: " + String.join(", ", leftOut)
-                    + ". Erase it again, or restart the application if its adapter is of 0.13.0 or earlier.");
+                    + ". Erase it again.");
         }
         if (erased == 0 && ports.stream().noneMatch(PortErasure::known)) {
             throw new NoSuchElementException("the journal has no failure, move or event of message " + id);

@@ -112,7 +112,6 @@ public class PortResource {
         Port state = state(MissingPorts.explaining(fleet, () -> ports.withQueues(port)));
         JsonObjectBuilder details = RecordJson.JSON.createObjectBuilder(RecordJson.object(state));
         RecordJson.object(PortConfiguration.of(ports, port, QUEUE_AGE)).forEach(details::add);
-        // Released commands take all that follows the settings for settings.
         RecordJson.object(new PortWaiting(ports.waiting(port).first())).forEach(details::add);
         PortSettings settings = new PortSettings(OpenRecords.list(Setting.class, ports.settings(port)).stream()
                 .map(setting -> setting.labelled(ports.sourceLabel(setting.source()))).toList());

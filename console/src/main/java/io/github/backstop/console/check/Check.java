@@ -143,7 +143,7 @@ public final class Check {
 
     private void checkChannels(PortAnswers answers) {
         for (CheckedPort port : answers.withUnknownChannel) {
-            add(Finding.unchecked("channels", "the connections of ports that did not answer, or have an older adapter",
+            add(Finding.unchecked("channels", "the connections of ports that did not answer",
                     "run backstop doctor with their input queues"), port.server().name());
         }
         for (List<CheckedPort> users : answers.usersOfEachChannel()) {

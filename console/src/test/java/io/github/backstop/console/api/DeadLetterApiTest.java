@@ -46,7 +46,7 @@ class DeadLetterApiTest {
         assertThat(queue.asked).allMatch(asked -> asked.contains("alice")).extracting(asked -> asked.replaceAll(
                 "alice.*", "")).containsExactly("redrive ,ID:4711,0,0.0,false,", "redrive DESTQ(A),,10,2.5,true,",
                 "cancel ");
-        assertThat(post("/ports/LP/A/redrive", "perSecond", "fast").status).isEqualTo(409);
+        assertThat(post("/ports/LP/A/redrive", "perSecond", "fast").status).isEqualTo(400);
     }
 
     @Test
@@ -73,24 +73,29 @@ class DeadLetterApiTest {
 
     @Test
     void browseGivesObjectsOnRequest() throws Exception {
-        new FakeDeadLetters().in(API.server, "LP");
+        FakeDeadLetters queue = new FakeDeadLetters().in(API.server, "LP");
 
         JsonObject listing = ApiRuntime.json(API.send("POST /ports/LP/queue-work?verb=browse&queue=Q&format=json"));
 
         assertThat(listing.getJsonArray("messages").getValuesAs(JsonObject.class))
                 .extracting(message -> message.getString("body")).containsExactly("Hi", "Hi");
-        assertThat(listing.getString("message")).isEqualTo("x".repeat(5000));
+        assertThat(listing).containsOnlyKeys("messages", "queue", "count");
+        assertThat(queue.asked).as("no second read").isEmpty();
     }
 
     @Test
-    void theObjectsOfABrowseArriveEvenIfItsTextIsRefused() throws Exception {
-        new FakeDeadLetters().in(API.server, "LP").refusal =
-                new IllegalStateException("there is more than can be shown here");
+    void theExportOfAnEmptyQueueIsEmpty() {
+        API.failures.streamed = "";
 
-        JsonObject listing = ApiRuntime.json(API.send("POST /ports/LP/queue-work?verb=browse&queue=Q&format=json"));
+        assertThat(API.send(ApiRuntime.request(EXPORT).header("Accept", "text/plain")).body).hasToString("");
+        assertThat(API.send(EXPORT).body).hasToString("{\"message\":\"\"}");
+    }
 
-        assertThat(listing.getJsonArray("messages")).hasSize(2);
-        assertThat(listing.getString("message")).isEqualTo("there is more than can be shown here");
+    @ParameterizedTest
+    @ValueSource(strings = {"redrive?most=x", "redrive?most=1000000", "redrive?perSecond=-1",
+        "queue-work?queue=Q&verb=browse&most=-1", "queue-work?queue=Q&verb=browse&body=x"})
+    void aBadNumberIsABadRequest(String request) {
+        assertThat(API.send("POST /ports/LP/" + request).status).isEqualTo(400);
     }
 
     @ParameterizedTest

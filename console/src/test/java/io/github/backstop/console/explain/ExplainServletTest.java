@@ -31,6 +31,10 @@ class ExplainServletTest {
 
     /** Composite data in JMX. */
     public interface Result {
+        default String getOutcome() {
+            return "";
+        }
+
         String[] getSteps();
 
         String[] getWarnings();

@@ -21,7 +21,6 @@ import io.github.backstop.port.explain.Situation;
 import io.github.backstop.port.management.ListenerPortMXBean;
 import io.github.backstop.qmgr.record.Verb;
 import io.github.backstop.ra.BackstopActivationSpec;
-import io.github.backstop.ra.check.CheckMXBean;
 import io.github.backstop.ra.server.Ports;
 import jakarta.resource.ResourceException;
 import java.lang.reflect.InvocationHandler;
@@ -36,8 +35,6 @@ import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import javax.management.MBeanServerFactory;
-import javax.management.ObjectName;
-import javax.management.StandardMBean;
 import javax.transaction.xa.XAException;
 import javax.transaction.xa.XAResource;
 import org.junit.jupiter.api.AfterEach;
@@ -184,18 +181,6 @@ class CheckTest extends Incident {
 
         assertThat(check().text()).containsOnlyOnce("NOTE SEVERAL_READERS, queue ORDERS on ")
                 .contains("the ports LP.ORDERS and LP.SECOND read it");
-    }
-
-    @Test
-    void aServerThatAnswersAsTheReleaseBeforeTheCheckIsNamedByItsVersion() throws Exception {
-        productionPort();
-        ObjectName name = new ObjectName("io.github.backstop:type=Check,name=\"LP.ORDERS\"");
-        MBEANS.unregisterMBean(name);
-        MBEANS.registerMBean(new StandardMBean(standIn(CheckMXBean.class, (self, method, arguments) -> {
-            throw new IllegalStateException("this cannot be asked of another server");
-        }), CheckMXBean.class, true), name);
-
-        assertThat(check().text()).contains("WARNING NO_ANSWER", "its server runs Backstop 0.3.0");
     }
 
     @Test

@@ -57,7 +57,7 @@ class FleetWaitingTest extends FleetIncident {
     }
 
     @Test
-    void aMoveThroughOneServerEndsTheWaitOnAnotherAndAnOlderServerIsNamed() throws Exception {
+    void aMoveThroughOneServerEndsTheWaitOnAnotherAndOneThatCannotSearchIsNamed() throws Exception {
         String id = retrying();
         MBeanServer own = MBeanServerFactory.newMBeanServer();
         new FakePort("LP.ORDERS", "STARTED").in(own);

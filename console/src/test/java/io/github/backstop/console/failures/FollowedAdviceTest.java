@@ -129,7 +129,7 @@ class FollowedAdviceTest extends WatchedOrders {
         String text = notification(event);
         assertThat(text).contains("MQRC_Q_FULL 2053", "raise its MAXDEPTH").doesNotContain("database", "REPLIES");
         assertThat(command("show", PORT)).containsPattern("shortCause: .*MQRC_Q_FULL 2053.*'REPLIES'");
-        assertThat(port.getStatus().get("fault")).as("a lost connection to 0.9.0").isEmpty();
+        assertThat(port.getStatus().get("fault")).as("the connection is sound").isEmpty();
 
         queueManager.mqsc("ALTER QLOCAL(REPLIES) MAXDEPTH(10)");
         if (text.contains("then start the port")) {

@@ -248,7 +248,7 @@ class SharedJobsTest extends FleetIncident {
         stoppedPort("ORDERS");
         sender.put("DLQ", 5, i -> Sender.dead(2053, "OTHER", "", 0, Sender.text("order " + i)));
         RedriveWish slowly = new RedriveWish("", "", 0, 0.001, false);
-        RedriveSelection letters = new DeadLetters(MBEANS).select("LP.ORDERS", slowly).orElseThrow();
+        RedriveSelection letters = new DeadLetters(MBEANS).select("LP.ORDERS", slowly);
         String earlier = end(jobs.cancel(jobs.redrive("LP.ORDERS", letters, slowly, OPERATOR).id(), OPERATOR)).id();
         await().until(() -> redrive().state().equals("CANCELLED"));
         CompletableFuture<Void> locked = new CompletableFuture<>();
@@ -276,7 +276,7 @@ class SharedJobsTest extends FleetIncident {
         stoppedPort("ORDERS");
         sender.put("DLQ", 5, i -> Sender.dead(2053, "OTHER", "", 0, Sender.text("order " + i)));
         RedriveWish slowly = new RedriveWish("", "", 0, 0.001, false);
-        RedriveSelection letters = new DeadLetters(MBEANS).select("LP.ORDERS", slowly).orElseThrow();
+        RedriveSelection letters = new DeadLetters(MBEANS).select("LP.ORDERS", slowly);
         POSTGRES.cut("one", true); // or it would take the job over
         freezeAfter = 1;
         String frozen = second.jobs().redrive("LP.ORDERS", letters, slowly, OPERATOR).id();

@@ -57,7 +57,7 @@ class TriageTest extends Incident {
         PortResend resends = new PortResend(MBEANS, journal);
         fixed = true;
 
-        assertThat(refunds.readMessage("BACKOUT", row.id(), 0).getFields()).containsKey("MQMD.Report")
+        assertThat(refunds.readMessage("BACKOUT", row.id(), 0).getHeaders()).containsKey("MQMD.Report")
                 .isEqualTo(contents.read(row.id(), 0, VIEWER).content().headers().stream()
                         .collect(Collectors.toMap(MessageContent.Header::name, MessageContent.Header::value)));
         assertThat(row.resendTarget()).isEqualTo("REFUNDS");
@@ -82,7 +82,7 @@ class TriageTest extends Incident {
         assertThat(letters.list("LP.ORDERS", "", 10)).extracting(row -> row.get("messageId"))
                 .containsExactlyElementsOf(ids);
         String shown = letters.show("LP.ORDERS", ids.get(0), 0);
-        String ofThePort = ports.message("LP.ORDERS", "DEAD_LETTER", ids.get(0), 0).orElseThrow().get("fields")
+        String ofThePort = ports.message("LP.ORDERS", "DEAD_LETTER", ids.get(0), 0).orElseThrow().get("headers")
                 .toString();
         assertThat(contents.read(ids.get(0), 0, VIEWER).content().headers()).hasSizeGreaterThan(20)
                 .allSatisfy(field -> {

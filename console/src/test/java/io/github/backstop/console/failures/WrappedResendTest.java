@@ -207,6 +207,11 @@ class WrappedResendTest {
         }
 
         @Override
+        public String resendMessage(String place, String messageId, String failedOn, String operator) {
+            return handleMessage("resend", place, messageId, operator);
+        }
+
+        @Override
         public String handleMessage(String verb, String place, String messageId, String operator) {
             backedOut.remove(messageId);
             return "";

@@ -24,12 +24,4 @@ class PauseMetricsTest {
                 "backstop_port_pause_cause{port=\"a\",exception=\"java.sql.SQLException\"} 1",
                 "backstop_port_pause_cause{port=\"b\",exception=\"none\"} 1");
     }
-
-    @Test
-    void aPortOfAnOlderAdapterIsNeverPaused() throws Exception {
-        WatchedPort.register(server, "old");
-
-        assertThat(Scrapes.at(new Ports(server), Instant.now())).contains("backstop_port_paused{port=\"old\"} 0")
-                .doesNotContain("backstop_port_pause_cause{");
-    }
 }

@@ -11,7 +11,15 @@ import javax.management.ObjectName;
 public record WatchedPort(String name, List<Sample> samples) implements WatchedPortMXBean {
 
     public record Sample(String place, String queue, String baseQueue, String queueManager, String queueManagerId,
-                         long depth, String oldestPutTime) { }
+                         long depth, String oldestPutTime, boolean capped, String sampledAt, long capacity,
+                         String firstExpiry) {
+
+        Sample(String place, String queue, String baseQueue, String queueManager, String queueManagerId, long depth,
+                String oldestPutTime) {
+            this(place, queue, baseQueue, queueManager, queueManagerId, depth, oldestPutTime, false,
+                    Instant.now().toString(), -1, "");
+        }
+    }
 
     static Sample sample(String place, String queue, long depth) {
         return new Sample(place, queue, queue, "QM1", "QM1_a", depth, Instant.EPOCH.toString());

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.console.testing;
 
+import io.github.backstop.dlq.management.OpenSelection;
+
 /** What the console uses of the MXBean of a dead-letter queue. */
 public interface DeadLetterQueueMXBean {
     Letter[] browse(String filter, int most);
@@ -8,6 +10,8 @@ public interface DeadLetterQueueMXBean {
     String show(String messageId, int body);
 
     String redrive(String filter, String messageId, int most, double perSecond, boolean dryRun, String operator);
+
+    OpenSelection selectForRedrive(String filter, int most);
 
     Redrive getRedrive();
 

@@ -43,17 +43,18 @@ public final class FakePort {
                 .with("LastFailure", "shop.NoStock: sold out").with("LastFailureTime", "2026-01-02T03:04:05Z")
                 .with("Settings", Map.of("maximumRetries", "3")).with("Cluster", "member payara1, topic T: connected")
                 .with("SettingsInForce", new PortMXBean.Setting[] {of(PortMXBean.Setting.class, Map.of("Name",
-                        "maximumRetries", "Value", "3", "Source", "admin object", "Meaning", "How often."))})
+                        "maximumRetries", "Value", "3", "Source", "admin object", "Meaning", "How often.",
+                        "Unit", ""))})
                 .with("History", new PortMXBean.HistoryEntry[] {of(PortMXBean.HistoryEntry.class, Map.of("At",
                         "2026-01-02T03:04:05Z", "Id", "BSTP0012W", "Text", "stopped after 3 failed deliveries",
-                        "MessageId", "ID:4711", "Operator", ""))})
+                        "MessageId", "ID:4711", "Operator", "", "Detail", ""))})
                 .with("Failure", of(PortMXBean.Failure.class, Map.of("MessageId", "ID:4711", "DeliveryCount", 3,
                         "Cause", "shop.NoStock: sold out", "Times", new String[] {"2026-01-02T03:04:05Z"})))
                 .with("WaitingMessages", new PortMXBean.Waiting[] {of(PortMXBean.Waiting.class, Map.of("MessageId",
                         "ID:4711", "Cause", "shop.NoStock: sold out", "Failures", 3, "Since", "2026-01-02T03:04:02Z",
                         "FailedSeconds", 3L, "NextRetry", "2026-01-02T03:04:09Z", "MovesAt", "2026-01-02T03:19:02Z"))})
                 .with("WaitingGroups", List.of(new OpenWaitingGroup("5c1e0f6a9b2d3c47", 1, "2026-01-02T03:19:02Z",
-                        "shop.NoStock", "shop.Work.on(Work.java:11)", "", false, "shop.NoStock: sold out")))
+                        "shop.NoStock", "shop.Work.on(Work.java:11)", "", false, "shop.NoStock: sold out", "")))
                 .with("forecast", new OpenForecast("The port stops.", "counted", 3, 0, 0, -1, 0, "", 0))
                 .with("savedSettings", new SavedSettings(
                         List.of(new SavedSettings.SavedValue("maximumRetries", "5", "3", "")), "", "Edit it."))
@@ -128,7 +129,7 @@ public final class FakePort {
             return new FakeStatus(attributes).condition().name();
         }
         if (type.isRecord()) {
-            return Objects.requireNonNull(attributes.get(method), "an older adapter lacks this");
+            return Objects.requireNonNull(attributes.get(method), "the port has no such value");
         }
         if (!method.startsWith("get")) {
             asked.add(method + Arrays.toString(arguments));
@@ -136,8 +137,8 @@ public final class FakePort {
                 throw refusal;
             }
         }
-        if (obeys && method.matches("start|stop")) {
-            boolean stop = method.equals("stop");
+        if (obeys && method.matches("start|stop|stopWithFleet|liftFleetStop")) {
+            boolean stop = method.startsWith("stop");
             with("StoppedBy", stop ? "OPERATOR" : "").with("State", stop ? "STOPPED" : "STARTED");
         }
         if (method.equals("handleMessage")) {

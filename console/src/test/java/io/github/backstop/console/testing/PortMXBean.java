@@ -135,6 +135,10 @@ public interface PortMXBean {
 
     void stop(String operator);
 
+    void stopWithFleet(String operator);
+
+    void liftFleetStop(String operator);
+
     void startEverywhere(String operator);
 
     void stopEverywhere(String operator);
@@ -162,6 +166,8 @@ public interface PortMXBean {
         String getSource();
 
         String getMeaning();
+
+        String getUnit();
     }
 
     interface HistoryEntry {
@@ -174,6 +180,8 @@ public interface PortMXBean {
         String getMessageId();
 
         String getOperator();
+
+        String getDetail();
     }
 
     interface Sample {

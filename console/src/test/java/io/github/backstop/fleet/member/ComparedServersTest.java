@@ -84,16 +84,6 @@ class ComparedServersTest {
     }
 
     @Test
-    void anEarlierConsoleAndAnEarlierAdapterBesideANewOneAreNamed() throws Exception {
-        POSTGRES.sql("insert into backstop_server (id, name, seen_at) values ('x', 'old', now() + interval '1 hour')");
-        startAdapter(two, ConsoleVersion.text(), "10.0.0.0");
-        register(two, CHECK, EarlierCheckMXBean.class, Map.of());
-
-        await().untilAsserted(() -> assertThat(check()).contains("before 0.6.0 on old and two", "one: adapter none",
-                "old: adapter unknown; console before 0.6.0"));
-    }
-
-    @Test
     void aSharedNodeIdIsAnErrorAndDifferentFailureSettingsAreANote() throws Exception {
         register(one, CHECK, CheckMXBean.class, Map.of("AdapterId", "1", "checkPort", new String[0][],
                 "checkServer", new ServerReport(Optional.of(new NodeId("shop", "fix one")), List.of()).toRows(),

@@ -60,8 +60,8 @@ class FillingTablesTest {
                         .map(FleetServer::releases).toList();
                 assertThat(releases.stream().flatMap(Releases::ofBackstop)).hasSize(3).containsOnly(RELEASE);
                 assertThat(releases.stream().flatMap(Releases::ofClient)).containsExactly("10.0.1.0", "9.4.5.0");
-                assertThat(view.ports()).extracting(port -> port.failing().condition().status().cause())
-                        .contains("shop.NoStock: sold out");
+                assertThat(view.ports()).extracting(port -> port.failing().reason())
+                        .contains("most frequent cause: shop.NoStock: sold out");
 
                 for (String bean : List.of(ORDERS, REFUNDS)) {
                     new FakePort(bean, "STARTED").with("Application", bean).obeying().in(later.jmx);

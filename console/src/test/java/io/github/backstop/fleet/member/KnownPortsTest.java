@@ -41,24 +41,6 @@ class KnownPortsTest {
         }
     }
 
-    /** Like a console of 0.3.0, the old one publishes its port and never records it. */
-    @Test
-    void aPortThatOnlyAnOlderServerRanIsMissingUntilItIsRetired(@TempDir Path directory) throws Exception {
-        try (TestServer later = TestServer.start("later", POSTGRES, directory)) {
-            try (TestServer old = TestServer.start("old", POSTGRES, directory)) {
-                old.deploy("invoices", 0);
-                await().until(() -> !later.fleet.view().ports().isEmpty());
-                refresh(later);
-            }
-            await().untilAsserted(() ->
-                    assertThat(later.fleet.view().missing()).extracting(FleetPort::name).containsExactly("invoices"));
-
-            later.fleet.retire("invoices");
-
-            assertThat(later.fleet.view().allPorts()).isEmpty();
-        }
-    }
-
     @Test
     void aRefusalOutlastsAReadingFromBeforeIt(@TempDir Path directory) throws Exception {
         try (TestServer server = TestServer.start("one", POSTGRES, directory)) {

@@ -329,6 +329,11 @@ public final class Activation {
         gaveUp(StoppedBy.CONSUMER_FAILED, reason, Fault.NONE);
     }
 
+    /** A setting makes every get fail. The port stops, and does not start again by itself. */
+    public void settingFailed(String reason) {
+        gaveUp(StoppedBy.CONFIGURATION, reason, Fault.NONE);
+    }
+
     /** @hidden For Backstop's consumers: any of the three stops above, with what MQ has answered. */
     public void gaveUp(StoppedBy by, String reason, Fault fault) {
         port.consumer.died(whole, by, reason, fault);

@@ -17,6 +17,8 @@ import io.github.backstop.formats.NameValueFolder;
 import io.github.backstop.formats.RulesAndFormattingHeader2;
 import io.github.backstop.platform.ProviderNames;
 import io.github.backstop.port.failure.IdSearch;
+import io.github.backstop.port.management.QueueAccessMXBean;
+import io.github.backstop.port.management.ScannedMessage;
 import io.github.backstop.ra.requeue.Lifetimes;
 import io.github.backstop.ra.requeue.MessageTraits;
 import java.nio.ByteBuffer;

@@ -4,7 +4,6 @@ package io.github.backstop.ra.check;
 import io.github.backstop.port.check.ChannelLimits;
 import io.github.backstop.port.check.ChannelUse;
 import io.github.backstop.port.check.Finding;
-import io.github.backstop.port.check.NodeId;
 import io.github.backstop.port.check.ServerReport;
 
 /** What the console asks of a port for {@code backstop check}, as {@code io.github.backstop:type=Check,name="..."}. */
@@ -19,9 +18,6 @@ public interface CheckMXBean {
     /** Tells the copies of the adapter on a server apart, each of which can check only its own ports. */
     String getAdapterId();
 
-    /** For consoles up to 0.10.0: the rows of the findings about the port and its server. */
-    String[][] check();
-
     /** Names the port's queue with its queue manager; empty for a topic or another provider. */
     String getQueue();
 
@@ -30,7 +26,4 @@ public interface CheckMXBean {
 
     /** Returns the row of its channel's {@link ChannelLimits}. Asks the queue manager. */
     String[] channelLimits();
-
-    /** For consoles up to 0.10.0: the row of its server's {@link NodeId}; empty if that has none. */
-    String[] nodeId();
 }

@@ -3,12 +3,10 @@ package io.github.backstop.ra.check;
 
 import com.ibm.mq.MQException;
 import io.github.backstop.common.property.SettingSource;
-import io.github.backstop.platform.ServerSetup;
 import io.github.backstop.port.check.CapacityFindings;
 import io.github.backstop.port.check.ChannelUse;
 import io.github.backstop.port.check.ChannelUse.Consumer;
 import io.github.backstop.port.check.Finding;
-import io.github.backstop.port.check.NodeId;
 import io.github.backstop.port.check.PortFindings;
 import io.github.backstop.port.check.Rule;
 import io.github.backstop.port.config.PortSettings;
@@ -103,12 +101,6 @@ public record PortCheck(ListenerPort port, ActivationConfig config, Supplier<Lis
     }
 
     @Override
-    public String[][] check() {
-        return Stream.concat(findings().stream(), ServerCheck.of(List.of(this), context).findings().stream())
-                .map(Finding::toRow).toArray(String[][]::new);
-    }
-
-    @Override
     public String[][] checkServer(String[] ports) {
         // A port that has ended meanwhile does not answer its own check either.
         return ServerCheck.of(Stream.of(ports).map(REGISTERED::get).filter(Objects::nonNull).toList(), context)
@@ -188,12 +180,6 @@ public record PortCheck(ListenerPort port, ActivationConfig config, Supplier<Lis
     @Override
     public String[] channelLimits() {
         return ChannelInquiry.limits(config.connection().withoutClientId()).toRow();
-    }
-
-    @Override
-    public String[] nodeId() {
-        return ServerSetup.read(System.getProperties(), context)
-                .flatMap(setup -> NodeId.of(setup, System.getProperties())).map(NodeId::toRow).orElse(new String[0]);
     }
 
     String subject() {

@@ -8,11 +8,11 @@ import static org.awaitility.Awaitility.await;
 
 import com.ibm.mq.constants.CMQC;
 import io.github.backstop.port.management.ListenerPortMXBean;
+import io.github.backstop.port.management.QueueAccessMXBean;
 import io.github.backstop.qmgr.ClientChannel;
 import io.github.backstop.qmgr.ClientChannelTable;
 import io.github.backstop.qmgr.EmbeddedQueueManager;
 import io.github.backstop.qmgr.record.Verb;
-import io.github.backstop.ra.access.QueueAccessMXBean;
 import io.github.backstop.ra.config.ConnectionSettings;
 import io.github.backstop.ra.mq.MqConnections;
 import io.github.backstop.ra.outbound.BackstopManagedConnectionFactory;

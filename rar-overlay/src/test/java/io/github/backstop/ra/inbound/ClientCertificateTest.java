@@ -142,7 +142,7 @@ class ClientCertificateTest {
 
     private static List<Finding> findings() throws JMException {
         return Stream.of(JMX.newMXBeanProxy(ManagementFactory.getPlatformMBeanServer(),
-                        new ObjectName("io.github.backstop:type=Check,name=\"tls\""), CheckMXBean.class).check())
+                        new ObjectName("io.github.backstop:type=Check,name=\"tls\""), CheckMXBean.class).checkPort())
                 .map(Finding::ofRow).filter(found -> found.subject().startsWith("queue manager")).toList();
     }
 }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.github.backstop.port.check.Finding;
+import io.github.backstop.port.check.ServerReport;
 import io.github.backstop.port.management.ListenerPortMXBean;
 import io.github.backstop.ra.BackstopActivationSpec;
 import io.github.backstop.ra.ListenerPortSettings;
@@ -176,8 +177,9 @@ class LibertyCheckTest {
     }
 
     private static List<Finding> check() throws JMException {
-        return Stream.of(JMX.newMXBeanProxy(ManagementFactory.getPlatformMBeanServer(),
-                new ObjectName("io.github.backstop:type=Check,name=\"orders\""), CheckMXBean.class).check())
-                .map(Finding::ofRow).toList();
+        CheckMXBean check = JMX.newMXBeanProxy(ManagementFactory.getPlatformMBeanServer(),
+                new ObjectName("io.github.backstop:type=Check,name=\"orders\""), CheckMXBean.class);
+        return Stream.concat(Stream.of(check.checkPort()).map(Finding::ofRow),
+                ServerReport.ofRows(check.checkServer(new String[] {"orders"})).findings().stream()).toList();
     }
 }

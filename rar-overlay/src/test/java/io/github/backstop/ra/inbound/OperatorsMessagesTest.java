@@ -99,8 +99,9 @@ class OperatorsMessagesTest {
         assertThat(content.getBody()).isEqualTo("0123456789");
         assertThat(content.isText()).isTrue();
         assertThat(content.isWhole()).isFalse();
-        assertThat(content.getHeaders()).containsEntry("usr.color", "red").containsEntry("BackoutCount", "1")
-                .containsEntry("PutApplName", "order.entry").containsEntry("mcd.Msd", "jms_text");
+        assertThat(content.getHeaders()).containsEntry("MQRFH2.usr.color", "red")
+                .containsEntry("MQMD.BackoutCount", "1").containsEntry("MQMD.PutApplName", "order.entry")
+                .containsEntry("MQRFH2.mcd.Msd", "jms_text").doesNotContainKey("BackoutCount");
         assertThat(port.readMessage("INPUT", POISON_ID, 65_536).isWhole()).isTrue();
         assertThat(port.readMessage("INPUT", POISON_ID, 0).getBody()).as("not asked for").isEmpty();
         assertThat(port.readMessage("INPUT", "ID:" + "f".repeat(48), 10)).isNull();
@@ -131,7 +132,8 @@ class OperatorsMessagesTest {
         List<OpenMessage> dead = port.browseMessages("DEAD_LETTER", 10);
         assertThat(dead).hasSize(1);
         assertThat(port.readMessage("DEAD_LETTER", dead.get(0).getMessageId(), 100).getHeaders())
-                .containsEntry("MQDLH.Reason", "MQRC_Q_FULL 2053").containsEntry("MQDLH.DestQName", "BOQ");
+                .hasEntrySatisfying("MQDLH.Reason", reason -> assertThat(reason).startsWith("MQRC_Q_FULL 2053"))
+                .containsEntry("MQDLH.DestQName", "BOQ");
     }
 
     @Test

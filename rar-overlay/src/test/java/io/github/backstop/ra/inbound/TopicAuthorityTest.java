@@ -7,8 +7,8 @@ import static org.awaitility.Awaitility.await;
 
 import io.github.backstop.port.check.Finding;
 import io.github.backstop.port.management.ListenerPortMXBean;
+import io.github.backstop.port.management.QueueAccessMXBean;
 import io.github.backstop.ra.BackstopActivationSpec;
-import io.github.backstop.ra.access.QueueAccessMXBean;
 import io.github.backstop.ra.check.CheckMXBean;
 import io.github.backstop.ra.config.ConnectionSettings;
 import io.github.backstop.ra.mq.MqConnections;
@@ -149,7 +149,7 @@ class TopicAuthorityTest {
 
     private static List<Finding> accessFindings() throws Exception {
         return Stream.of(JMX.newMXBeanProxy(ManagementFactory.getPlatformMBeanServer(),
-                        new ObjectName("io.github.backstop:type=Check,name=\"topic\""), CheckMXBean.class).check())
+                        new ObjectName("io.github.backstop:type=Check,name=\"topic\""), CheckMXBean.class).checkPort())
                 .map(Finding::ofRow).filter(found -> found.subject().equals("port topic"))
                 .filter(found -> found.rule().matches("SUBSCRIPTION_ACCESS|NO_ANSWER")).toList();
     }

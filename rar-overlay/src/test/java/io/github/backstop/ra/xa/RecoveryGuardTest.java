@@ -198,6 +198,7 @@ class RecoveryGuardTest {
     }
 
     private static ConnectionSettings connection(String queueManager, String host, String password) {
-        return new ConnectionSettings(host, 1414, "APP", queueManager, "", "", "orders", password, "", "");
+        return new ConnectionSettings(host, 1414, "APP", queueManager, "", "", "orders", password, "", "",
+                Map.of());
     }
 }

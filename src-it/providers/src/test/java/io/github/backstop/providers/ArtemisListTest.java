@@ -3,8 +3,8 @@ package io.github.backstop.providers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.backstop.fleet.queues.ContentFilter;
-import io.github.backstop.fleet.queues.ScannedMessage;
+import io.github.backstop.port.management.ContentFilter;
+import io.github.backstop.port.management.ScannedMessage;
 import jakarta.jms.Connection;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;

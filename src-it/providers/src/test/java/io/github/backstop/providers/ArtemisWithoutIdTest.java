@@ -6,13 +6,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.github.backstop.ejb.MessageDisposition;
-import io.github.backstop.fleet.queues.Action;
-import io.github.backstop.fleet.queues.ContentFilter;
 import io.github.backstop.fleet.queues.QueueSession;
-import io.github.backstop.fleet.queues.ScannedMessage;
-import io.github.backstop.fleet.queues.Transfer;
-import io.github.backstop.fleet.queues.TransferResult;
+import io.github.backstop.port.management.ContentFilter;
 import io.github.backstop.port.management.ListenerPortMXBean;
+import io.github.backstop.port.management.ScannedMessage;
+import io.github.backstop.port.management.Transfer;
+import io.github.backstop.port.management.Transfer.Action;
+import io.github.backstop.port.management.TransferResult;
 import io.github.backstop.ra.BackstopActivationSpec;
 import io.github.backstop.ra.server.TestBean;
 import java.util.Collections;

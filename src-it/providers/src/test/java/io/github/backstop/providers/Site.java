@@ -4,11 +4,11 @@ package io.github.backstop.providers;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.github.backstop.fleet.queues.ContentFilter;
 import io.github.backstop.fleet.queues.PortDirectory;
 import io.github.backstop.fleet.queues.QueueSession;
-import io.github.backstop.fleet.queues.ScannedMessage;
+import io.github.backstop.port.management.ContentFilter;
 import io.github.backstop.port.management.ListenerPortMXBean;
+import io.github.backstop.port.management.ScannedMessage;
 import io.github.backstop.ra.BackstopActivationSpec;
 import io.github.backstop.ra.BackstopResourceAdapter;
 import io.github.backstop.ra.server.Ports;

@@ -65,9 +65,12 @@ final class ServerPorts implements AutoCloseable {
 
     /** Returns the fixes that the check of this port and its server gives. */
     List<String> fixes(String port) throws IOException, JMException {
-        String[][] findings = (String[][]) beans.invoke(
-                new ObjectName("io.github.backstop:type=Check,name=" + ObjectName.quote(port)), "check", null, null);
-        return Stream.of(findings).map(row -> row[REMEDY]).toList();
+        ObjectName check = new ObjectName("io.github.backstop:type=Check,name=" + ObjectName.quote(port));
+        String[][] ofPort = (String[][]) beans.invoke(check, "checkPort", null, null);
+        String[][] ofServer = (String[][]) beans.invoke(check, "checkServer", new Object[] {new String[] {port}},
+                new String[] {String[].class.getName()});
+        // The server's first row is its node id.
+        return Stream.concat(Stream.of(ofPort), Stream.of(ofServer).skip(1)).map(row -> row[REMEDY]).toList();
     }
 
     /** Returns every port of the server. */

@@ -36,7 +36,6 @@ final class TextViews {
 
     public record WaitingGroupRow(String id, long count, String codes, String cause, String pattern) { }
 
-    /** Released commands read everything after the heading of the messages as their table. */
     public record WaitingText(long waitingCount, Map<String, Long> waitingCauses, boolean clocksRun,
             List<WaitingGroupRow> waitingGroups, List<WaitingMessage> waitingMessages) { }
 

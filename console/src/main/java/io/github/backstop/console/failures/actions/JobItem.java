@@ -4,8 +4,8 @@ package io.github.backstop.console.failures.actions;
 import io.github.backstop.console.deadletters.RedriveSelection;
 import io.github.backstop.fleet.journal.MessageKey;
 import io.github.backstop.fleet.queues.Action;
-import io.github.backstop.fleet.queues.Descriptor;
-import io.github.backstop.fleet.queues.Transfer;
+import io.github.backstop.port.management.Descriptor;
+import io.github.backstop.port.management.Transfer;
 import java.util.Optional;
 
 /**
@@ -85,10 +85,9 @@ record JobItem(int number, String name, String messageId, String fingerprint, St
 
     Transfer transfer(Action action, boolean dryRun, String operator) {
         return Transfer.of(switch (action) {
-            case DELETE -> target.isEmpty() ? action : Action.MOVE;
-            case REDRIVE, EDIT -> Action.RESEND;
-            case UNDO -> Action.MOVE;
-            case RESEND, MOVE -> action;
+            case DELETE -> target.isEmpty() ? Transfer.Action.DELETE : Transfer.Action.MOVE;
+            case RESEND, REDRIVE, EDIT -> Transfer.Action.RESEND;
+            case MOVE, UNDO -> Transfer.Action.MOVE;
         }, source, name, target, dryRun, operator);
     }
 

@@ -2,7 +2,7 @@
 package io.github.backstop.console.failures.actions;
 
 import io.github.backstop.fleet.journal.Sql;
-import io.github.backstop.fleet.queues.Descriptor;
+import io.github.backstop.port.management.Descriptor;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;

@@ -9,8 +9,8 @@ import io.github.backstop.fleet.journal.SharedDatabase;
 import io.github.backstop.fleet.ports.PortRefusedException;
 import io.github.backstop.fleet.queues.Action;
 import io.github.backstop.fleet.queues.QueueSession;
-import io.github.backstop.fleet.queues.Transfer;
-import io.github.backstop.fleet.queues.TransferResult;
+import io.github.backstop.port.management.Transfer;
+import io.github.backstop.port.management.TransferResult;
 import java.util.List;
 import java.util.Optional;
 

@@ -3,11 +3,11 @@ package io.github.backstop.console.failures.actions;
 
 import io.github.backstop.fleet.journal.SharedDatabase;
 import io.github.backstop.fleet.queues.Action;
-import io.github.backstop.fleet.queues.Described;
 import io.github.backstop.fleet.queues.FailureQueue;
 import io.github.backstop.fleet.queues.PortDirectory;
 import io.github.backstop.fleet.queues.PortRoute;
 import io.github.backstop.fleet.queues.SessionGroup;
+import io.github.backstop.port.management.Described;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;

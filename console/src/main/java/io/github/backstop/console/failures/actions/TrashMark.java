@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.console.failures.actions;
 
-import io.github.backstop.fleet.queues.Described;
-import io.github.backstop.fleet.queues.Descriptor;
 import io.github.backstop.fleet.queues.QueueSession;
+import io.github.backstop.port.management.Described;
+import io.github.backstop.port.management.Descriptor;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -3,7 +3,7 @@ package io.github.backstop.console.failures.actions;
 
 import io.github.backstop.fleet.journal.MessageKey;
 import io.github.backstop.fleet.queues.FailureQueue;
-import io.github.backstop.fleet.queues.ScannedMessage;
+import io.github.backstop.port.management.ScannedMessage;
 
 /**
  * A message without a mark on a trash queue.

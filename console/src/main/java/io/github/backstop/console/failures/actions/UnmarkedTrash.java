@@ -3,14 +3,14 @@ package io.github.backstop.console.failures.actions;
 
 import io.github.backstop.console.failures.actions.TrashedMessage.Identity;
 import io.github.backstop.fleet.journal.SharedDatabase;
-import io.github.backstop.fleet.queues.ContentFilter;
-import io.github.backstop.fleet.queues.Described;
 import io.github.backstop.fleet.queues.FailureQueue;
 import io.github.backstop.fleet.queues.PortDirectory;
 import io.github.backstop.fleet.queues.PortRoute;
 import io.github.backstop.fleet.queues.QueueSession;
-import io.github.backstop.fleet.queues.ScannedMessage;
 import io.github.backstop.fleet.queues.SessionGroup;
+import io.github.backstop.port.management.ContentFilter;
+import io.github.backstop.port.management.Described;
+import io.github.backstop.port.management.ScannedMessage;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;

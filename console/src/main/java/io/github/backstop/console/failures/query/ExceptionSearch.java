@@ -7,8 +7,8 @@ import io.github.backstop.fleet.journal.Journal;
 import io.github.backstop.fleet.journal.JournalEntry;
 import io.github.backstop.fleet.journal.JournalUnavailableException;
 import io.github.backstop.fleet.journal.MessageKey;
-import io.github.backstop.fleet.queues.ScannedMessage;
 import io.github.backstop.port.failure.IdSearch;
+import io.github.backstop.port.management.ScannedMessage;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -35,7 +35,7 @@ final class ExceptionSearch {
         causes = Map.of();
         try {
             if (!incomplete) {
-                causes = journal.causes(batch.stream().map(ScannedMessage::journalKey).toList());
+                causes = journal.causes(batch.stream().map(MessageKey::of).toList());
             }
         } catch (JournalUnavailableException down) {
             incomplete = true;
@@ -49,7 +49,7 @@ final class ExceptionSearch {
 
     /** For a message that has no row. A dead letter may have failed under another id, which finds it too. */
     boolean matches(ScannedMessage message) {
-        JournalEntry cause = causes.get(message.journalKey());
+        JournalEntry cause = causes.get(MessageKey.of(message));
         return cause != null && (IdSearch.matches(cause.messageId(), wanted) || stored(message).anyMatch(this::isIn));
     }
 
@@ -59,7 +59,7 @@ final class ExceptionSearch {
     }
 
     private Stream<String> stored(ScannedMessage message) {
-        return Optional.ofNullable(causes.get(message.journalKey()))
+        return Optional.ofNullable(causes.get(MessageKey.of(message)))
                 .flatMap(JournalEntry::failure).stream()
                 .flatMap(failure -> Stream.of(failure.bean(), failure.frame(),
                         limited ? ViewerLimit.classesAndFrames(failure.trace()) : failure.trace()));

@@ -4,8 +4,8 @@ package io.github.backstop.console.failures.query;
 import io.github.backstop.common.privacy.Privacy;
 import io.github.backstop.fleet.queues.PortQueues;
 import io.github.backstop.fleet.queues.QueueSession;
-import io.github.backstop.fleet.queues.ScannedMessage;
 import io.github.backstop.port.failure.IdSearch;
+import io.github.backstop.port.management.ScannedMessage;
 import java.util.List;
 import java.util.Set;
 

@@ -11,6 +11,6 @@ public record PortEvent(Instant at, String code, String text, String messageId, 
     static PortEvent of(CompositeData data) {
         return new PortEvent(Instant.parse((String) data.get("at")), (String) data.get("id"),
                 ShortText.cut((String) data.get("text")), (String) data.get("messageId"),
-                data.containsKey("detail") ? ShortText.cut((String) data.get("detail")) : "");
+                ShortText.cut((String) data.get("detail")));
     }
 }

@@ -4,8 +4,8 @@ package io.github.backstop.console.failures.index;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.backstop.console.failures.FailedMessage;
-import io.github.backstop.fleet.queues.ScannedMessage;
 import io.github.backstop.port.failure.Cause;
+import io.github.backstop.port.management.ScannedMessage;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Comparator;
@@ -33,7 +33,8 @@ class MessageIndexTest {
                         Instant.ofEpochSecond(random.nextInt(100)), 1, "MQSTR",
                         new Cause("Problem" + random.nextInt(5), "", 0, "", ""), "x".repeat(300), Instant.EPOCH,
                         Optional.empty());
-                ScannedMessage scanned = new ScannedMessage(id, id, "", "", 0, 1, "MQSTR", "", null, "", "", "", true);
+                ScannedMessage scanned = new ScannedMessage(id, id, "", "", 0, 1, "MQSTR", "", null, "", "", "", true,
+                0, "", "", false, -1);
                 int number = index.put("BOQ", scanned, message, List.of(), false, Instant.EPOCH);
                 expected.put(number, message);
                 if (random.nextInt(4) == 0) {

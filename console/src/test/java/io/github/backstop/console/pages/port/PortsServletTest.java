@@ -287,7 +287,7 @@ class PortsServletTest {
 
     @Test
     void anInvalidParameterIsExplained() throws Exception {
-        assertThat(get("", "sort", "colour")).contains("sort must be one of: state name");
+        assertThat(get("", "sort", "colour")).contains("\"Sort\" must be one of: state name");
     }
 
     @Test

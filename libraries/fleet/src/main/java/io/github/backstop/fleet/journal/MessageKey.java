@@ -2,6 +2,7 @@
 package io.github.backstop.fleet.journal;
 
 import io.github.backstop.port.failure.IdSearch;
+import io.github.backstop.port.management.ScannedMessage;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.HexFormat;
@@ -34,6 +35,10 @@ public record MessageKey(String messageId, String fingerprint, String correlId) 
 
     public MessageKey(String messageId, String fingerprint) {
         this(messageId, fingerprint, "");
+    }
+
+    public static MessageKey of(ScannedMessage message) {
+        return new MessageKey(message.messageId(), message.fingerprint()).ofCopy(message.correlationId());
     }
 
     /** Adds the JMSCorrelationID, unless it is a sender's own text, which all copies share. */

@@ -21,7 +21,7 @@ record Migrations(List<String> versions) {
     static final Migrations CURRENT = new Migrations(List.of("V1.sql"));
     /**
      * Tables that an earlier release can ignore. They leave the version alone, because that release would refuse a
-     * higher one, and servers that share a database are upgraded one at a time. They run at every start.
+     * higher one, and users can go back one release. They run at every start.
      */
     private static final List<String> ADDITIONS = List.of("jobs.sql", "fleet.sql", "logins.sql", "watch.sql",
             "id-changes.sql");

@@ -12,8 +12,8 @@ record Advice(String code, String text) {
     private static final String GIVEN = "remedy-";
 
     /**
-     * Returns a remedy that the port has given. It has no counts or times, so its first step identifies it. Consoles of
-     * 0.10.0 derive the code in the same way, so reword a remedy only after its first semicolon.
+     * Returns a remedy that the port has given. It has no counts or times, so its first step identifies it. Stored
+     * alerts have the code, so reword a remedy only after its first semicolon.
      */
     static Advice given(String remedy) {
         return new Advice(GIVEN + Integer.toHexString(remedy.split(";", 2)[0].hashCode()), remedy);

@@ -4,8 +4,6 @@ package io.github.backstop.fleet.member;
 import io.github.backstop.common.DaemonThreads;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,7 +26,7 @@ import javax.management.RuntimeMBeanException;
  */
 final class CallBatch {
     private static final String METHOD = "batch";
-    /** A server up to 0.10.0 reads a name before it refuses the method. */
+    /** The second element of every request. */
     private static final String NAME = "io.github.backstop:type=Batch";
     /** Of one lane. Each call may open a connection to a queue manager. */
     private static final int CALLS_AT_ONCE = 8;
@@ -68,16 +66,11 @@ final class CallBatch {
         runEach(request -> MBeanCall.answer(request, jmx), lanes, deadline);
     }
 
-    /** @param server answers a request; one up to 0.10.0 gets each call by itself */
+    /** @param server answers a request */
     void runOn(UnaryOperator<Object[]> server, long deadline) throws JMException {
         long millis = Duration.ofNanos(deadline - System.nanoTime()).minus(TRAVEL).toMillis();
         Object[] reply = server.apply(new Object[] {METHOD, NAME, millis, lanes.toArray(String[]::new),
             requests.toArray(Object[][]::new)});
-        if (Arrays.equals(reply, MBeanCall.refusal(MBeanCall.UNKNOWN))) {
-            // One lane, because each waiting call polls the database.
-            runEach(server, Collections.nCopies(requests.size(), ""), deadline);
-            return;
-        }
         Object[][] answers = (Object[][]) MBeanCall.result(reply);
         for (int i = 0; i < answers.length; i++) {
             if (answers[i] != null) {

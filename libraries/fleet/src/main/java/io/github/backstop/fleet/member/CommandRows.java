@@ -3,7 +3,6 @@ package io.github.backstop.fleet.member;
 
 import io.github.backstop.fleet.journal.Sql;
 import io.github.backstop.fleet.ports.CommandEffect;
-import io.github.backstop.fleet.ports.EarlierWording;
 import io.github.backstop.fleet.ports.PortCommand;
 import io.github.backstop.port.status.Condition;
 import java.sql.Connection;
@@ -12,6 +11,7 @@ import java.sql.SQLException;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
@@ -101,8 +101,8 @@ final class CommandRows {
         if (text == null || !row.getBoolean("done")) {
             return Optional.ofNullable(text).map(refusal -> new Result(Optional.empty(), refusal));
         }
-        String label = row.getString("label");
-        return Optional.of(new Result(Optional.of(label == null ? EarlierWording.effect(text)
-                : new CommandEffect(Condition.named(label).orElse(Condition.PROBLEM), row.getString("reason"))), text));
+        Condition condition = Condition.named(Objects.toString(row.getString("label"), "")).orElse(Condition.PROBLEM);
+        return Optional.of(new Result(
+                Optional.of(new CommandEffect(condition, Objects.toString(row.getString("reason"), text))), text));
     }
 }

@@ -251,7 +251,7 @@ public final class Diagnoses {
                 + " exists, has room for the message, and allows the port's user to put it");
     }
 
-    /** Another server has tried the move, or the adapter is of 0.10.0 and gives the refusal only beside the stop. */
+    /** Another server has tried the move. */
     private boolean isRefusalFromElsewhere() {
         return status.stoppedBy() == Stopper.NO_PLACE_FOR_MESSAGE && details.failure().remedy().isEmpty()
                 && details.refusedMove().isKnown();

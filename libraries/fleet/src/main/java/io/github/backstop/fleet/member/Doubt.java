@@ -6,7 +6,7 @@ package io.github.backstop.fleet.member;
  * these names, so they must not change.
  */
 public enum Doubt {
-    /** It has committed since its start and its last pause. Consoles up to 0.11.0 report nothing else. */
+    /** It has committed since its start and its last pause. */
     NONE,
     /** It is paused for failed deliveries. */
     PAUSED,

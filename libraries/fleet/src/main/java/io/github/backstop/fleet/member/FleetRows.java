@@ -2,7 +2,6 @@
 package io.github.backstop.fleet.member;
 
 import io.github.backstop.fleet.journal.Sql;
-import io.github.backstop.fleet.ports.EarlierWording;
 import io.github.backstop.platform.recovery.Orphans;
 import io.github.backstop.port.status.FailingMessages;
 import io.github.backstop.port.status.PortStatus;
@@ -16,6 +15,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -42,9 +42,7 @@ final class FleetRows {
             + String.join(", ", FIGURES) + ", retrying, failing, first_move, cause, flows";
     private static final String VALUES = Sql.placeholders(REPORTED.split(",", -1).length);
 
-    /** A console up to 0.9.0 keeps no evidence, so its counters must do. */
-    private static final String FLOWS =
-            "coalesce(flows, state = 'STARTED' and (committed > 0 or retrying + active_sessions = 0))";
+    private static final String FLOWS = "coalesce(flows, false)";
 
     private FleetRows() {
     }
@@ -216,13 +214,12 @@ final class FleetRows {
     private static PortCondition condition(ResultSet row) throws SQLException {
         Map<String, String> fields = new HashMap<>(Map.of("condition", row.getString("label"),
                 "state", row.getString("state"), "stoppedBy", row.getString("stopped_by")));
-        boolean isEarlierRelease = row.getString("stop_scope") == null;
-        if (!isEarlierRelease) {
-            fields.putAll(Map.of("scope", row.getString("stop_scope"), "waitsFor", row.getString("waits_for"),
-                    "cause", row.getString("cause")));
+        // These are null in a row from before 0.8.0.
+        Map<String, String> later = Map.of("scope", "stop_scope", "waitsFor", "waits_for", "cause", "cause");
+        for (Map.Entry<String, String> field : later.entrySet()) {
+            fields.put(field.getKey(), Objects.toString(row.getString(field.getValue()), ""));
         }
-        PortStatus status = PortStatus.read(fields);
-        return new PortCondition(isEarlierRelease ? EarlierWording.status(status, row.getString("reason")) : status,
+        return new PortCondition(PortStatus.read(fields),
                 details(row), row.getString("tone"), row.getBoolean("may_start"), row.getBoolean("may_stop"));
     }
 

@@ -14,9 +14,6 @@ import java.util.stream.Collectors;
 /** The table of ports that should run. */
 final class KnownPortRows {
     private static final Duration REPLACED = Duration.ofDays(1);
-    private static final String UNRECORDED = " from backstop_port p join backstop_server s on s.id = p.server where "
-            + FleetRows.ANSWERS + " and s.name <> ? and stopped_by <> 'ADAPTER_STOPPED' "
-            + "and not exists (select 1 from backstop_known_port k where k.port = p.port) group by port";
 
     /** A port on one server. */
     record Row(String port, String application, String destination, KnownPort.Queues queues, String refusal,
@@ -56,18 +53,6 @@ final class KnownPortRows {
         Sql.batch(connection, "delete from backstop_known_port k where port = ? and server <> ? and (ran_at is null "
                 + "or ran_at < " + Sql.ago(REPLACED) + ") and not exists (select 1 from backstop_server s "
                 + "where s.name = k.server)", rows);
-    }
-
-    /** Returns whether another server runs a port that none has recorded, as one of 0.3.0 does. */
-    static boolean lacksAPort(Connection connection, String self) throws SQLException {
-        return !Sql.query(connection, "select port" + UNRECORDED, row -> true, self).isEmpty();
-    }
-
-    /** Their rows name no server, so {@link #running} removes them once a server records the port itself. */
-    static int addLacking(Connection connection, String self) throws SQLException {
-        return Sql.update(connection, "insert into backstop_known_port (port, application, destination, server, "
-                + "queue_manager_id, input_queue, backout_queue, refusal) "
-                + "select port, min(application), min(destination), '', '', '', '', ''" + UNRECORDED, self);
     }
 
     static void remove(Connection connection, String server, String port) throws SQLException {

@@ -65,10 +65,6 @@ public final class KnownPorts {
                 known = read();
             }
             own = database.transaction(connection -> record(connection, running));
-            String self = database.serverName();
-            if (database.isShared() && database.transaction(connection -> KnownPortRows.lacksAPort(connection, self))) {
-                database.exclusively(connection -> KnownPortRows.addLacking(connection, self));
-            }
             known = read();
             current = true;
         } catch (JournalUnavailableException down) {

@@ -34,8 +34,7 @@ record MBeanCall(String method, ObjectName name, List<Object> arguments) {
     private static final Set<String> NEED_QUEUE = Set.of("Subscription", "browseMessages", "readMessage",
             "scanMessages", "fingerprintOf", "handleMessage", "resendMessage");
 
-    /** Every release refuses a call that it does not know with these words. */
-    static final String UNKNOWN = "this cannot be asked of another server";
+    private static final String UNKNOWN = "this cannot be asked of another server";
 
     private enum Ending { RETURNED, INVALID, REFUSED, NO_MBEAN, NO_OPERATION }
 

@@ -66,7 +66,7 @@ public record PortCondition(PortStatus status, StatusDetails details, String ton
 
     /** Returns the class, the codes and the frame of the cause, which anybody may see; or an empty string. */
     public String outline() {
-        // An earlier release gives none, and a port knows none of a stop before its restart.
+        // A row of an earlier release has none, and a port knows none of a stop before its restart.
         return details.outline().isEmpty() ? ViewerLimit.classesAndFrames(CauseLine.of(status.cause()))
                 : details.outline();
     }

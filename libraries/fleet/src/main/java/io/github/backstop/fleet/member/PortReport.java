@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.fleet.member;
 
-import io.github.backstop.fleet.ports.EarlierWording;
 import io.github.backstop.fleet.ports.PortStory;
 import io.github.backstop.fleet.ports.PortView;
 import io.github.backstop.port.status.StatusDetails.Trait;
@@ -37,6 +36,6 @@ record PortReport(String port, String application, String destination, PortCondi
 
     private static String trouble(PortView started, PortCondition condition) {
         return started.status().cause().isEmpty() ? started.problem() : started.problem()
-                + (started.problem().isEmpty() ? "" : "; ") + EarlierWording.FAILING_CAUSE + condition.outline();
+                + (started.problem().isEmpty() ? "" : "; ") + "most frequent cause: " + condition.outline();
     }
 }

@@ -77,7 +77,7 @@ final class RelayedMBeans implements InvocationHandler {
     private boolean awaitsSubscription(String port) {
         try {
             return PortStatus.read(new PortDirectory(jmx).port(port).getStatus()).awaits(PortStatus.Wait.SUBSCRIPTION);
-        } catch (PortRefusedException olderAdapter) {
+        } catch (PortRefusedException undeployed) {
             return false;
         }
     }

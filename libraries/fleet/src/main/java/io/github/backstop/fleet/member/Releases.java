@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.fleet.member;
 
-import io.github.backstop.fleet.ports.PortCall;
-import io.github.backstop.port.management.ExplanationRegistration;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.Set;
@@ -26,13 +24,11 @@ public record Releases(String adapter, String console, String client) {
     public static final Comparator<String> ORDER =
             Comparator.comparing(Releases::numbers, Arrays::compare).thenComparing(Comparator.naturalOrder());
     private static final Pattern NUMBER = Pattern.compile("\\d{1,9}");
-    /** Earlier releases do not tell their version. */
-    private static final String EARLIER = "before 0.6.0";
     private static final String SEPARATOR = ", ";
 
-    /** An earlier console leaves its columns empty, whichever adapter runs beside it. */
+    /** The columns are empty in a row from before 0.6.0. */
     static Releases stored(String adapter, String console, String client) {
-        return console.isEmpty() ? new Releases(UNKNOWN, EARLIER, UNKNOWN) : new Releases(adapter, console, client);
+        return console.isEmpty() ? new Releases(UNKNOWN, UNKNOWN, UNKNOWN) : new Releases(adapter, console, client);
     }
 
     static Releases running(MBeanServer jmx, String console) {
@@ -43,26 +39,10 @@ public record Releases(String adapter, String console, String client) {
                 adapters.add((String) jmx.getAttribute(name, "Adapter"));
                 clients.add((String) jmx.getAttribute(name, "Client"));
             }
-            // Adapters of all releases register the explanation, but only one of them at a time.
-            if (adapters.isEmpty() ? jmx.isRegistered(new ObjectName(ExplanationRegistration.NAME))
-                    : hasEarlierPort(jmx)) {
-                adapters.add(EARLIER);
-                clients.add(UNKNOWN);
-            }
         } catch (JMException undeployedMeanwhile) {
             return new Releases(UNKNOWN, console, UNKNOWN);
         }
         return new Releases(joined(adapters), console, joined(clients));
-    }
-
-    /** Finds the adapter in an EAR that was left out of an upgrade. */
-    private static boolean hasEarlierPort(MBeanServer jmx) throws JMException {
-        for (ObjectName port : jmx.queryNames(PortCall.anyOf("Check"), null)) {
-            if (Stream.of(jmx.getMBeanInfo(port).getOperations()).noneMatch(one -> one.getName().equals("nodeId"))) {
-                return true;
-            }
-        }
-        return false;
     }
 
     private static int[] numbers(String version) {

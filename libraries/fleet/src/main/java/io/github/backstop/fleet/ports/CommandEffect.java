@@ -11,7 +11,6 @@ public record CommandEffect(Condition condition, String reason) {
                 port.isStarted() ? port.problem() : PortStory.reason(port));
     }
 
-    /** Consoles up to 0.7.0 split this at its first colon. */
     public String text() {
         return text("");
     }

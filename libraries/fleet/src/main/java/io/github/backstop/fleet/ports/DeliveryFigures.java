@@ -4,7 +4,7 @@ package io.github.backstop.fleet.ports;
 import java.util.Map;
 
 /**
- * What a port has measured about its deliveries. The maps are empty for a port of an older release.
+ * What a port has measured about its deliveries.
  *
  * @param failures  by the class of the root cause
  * @param histogram how many deliveries took at most so many seconds, up to {@code +Inf}

@@ -22,35 +22,29 @@ import javax.management.AttributeList;
 import javax.management.openmbean.CompositeData;
 import javax.management.openmbean.TabularData;
 
-/** A port's attributes as JMX hands them over; a port of another release may lack some, and the rest is still shown. */
+/** A port's attributes as JMX hands them over. It leaves out those whose getter fails, and the rest is still shown. */
 final class PortAttributes {
 
-    static final String[] NAMES = {"Status", "Condition", "FailingCount", "FirstMove", "FailingCause",
+    static final String[] NAMES = {"Status", "FailingCount", "FirstMove",
         "LongestDeliverySeconds", "Name", "State", "StateSince", "StoppedBy", "Reason", "Advice", "Application",
         "Destination", "Delivered", "Committed", "RolledBack", "MaximumRetries", "MaximumSessions", "ActiveSessions",
         "LastFailedMessageId", "LastFailedDeliveryCount", "LastFailure", "LastFailureTime", "Engine",
         "EngineReason", "Consumer", "Moved", "LastMovedMessageId", "LastMove", "Settings",
-        "Stops", "Dispositions", "QueueDepths", "WatchedQueues", "Cluster", "Problem", "Stalled", "StalledBy",
+        "Stops", "Dispositions", "WatchedQueues", "Cluster", "Problem", "Stalled",
         "Starting", "Paused", "PausedSince", "PauseCause", "NextAttempt", "Outages", "FailuresByCause",
         "ProcessingTimes", "ProcessingMicros", "WaitingCauses", "Standby", "AttemptProblem",
         "Subscription", "UnknownDepths"};
-    /** Only pages and metrics show these, or they stand in for what an earlier adapter lacks. */
+    /** Only pages and metrics show these. */
     private static final Set<String> NOT_PERIODIC = Set.of("Settings", "Stops", "Dispositions", "FailuresByCause",
-            "ProcessingTimes", "QueueDepths", "Condition", "FailingCause", "StalledBy");
+            "ProcessingTimes");
     static final String[] PERIODIC = Stream.of(NAMES).filter(name -> !NOT_PERIODIC.contains(name))
             .toArray(String[]::new);
-    static final String[] OTHERS = NOT_PERIODIC.toArray(String[]::new);
     private static final String ORDER_KEY = "keepOrder";
 
     private final Map<String, Object> values = new HashMap<>();
 
     PortAttributes(AttributeList attributes) {
         add(attributes);
-    }
-
-    /** Returns whether the periodic work needs the {@link #OTHERS} too, as for an adapter up to 0.10.0. */
-    boolean needsOthers() {
-        return !(values.get("Status") instanceof TabularData status && status.containsKey(new Object[] {ORDER_KEY}));
     }
 
     void add(AttributeList attributes) {
@@ -61,9 +55,9 @@ final class PortAttributes {
 
     PortView view() {
         Map<String, String> fields = texts("Status");
-        PortStatus status = status(fields);
+        PortStatus status = PortStatus.read(fields);
         Map<String, String> settings = texts("Settings");
-        return new PortView(whole("Name"), status, details(status, fields, settings), text("StateSince"),
+        return new PortView(whole("Name"), status, details(status, fields), text("StateSince"),
                 fields.getOrDefault(PortStatus.PLAIN_REASON, text("Reason")), text("Advice"),
                 text("Application"), text("Destination"),
                 number("Delivered"), number("Committed"),
@@ -81,21 +75,17 @@ final class PortAttributes {
     }
 
     private PortStatus status() {
-        return status(texts("Status"));
+        return PortStatus.read(texts("Status"));
     }
 
-    private PortStatus status(Map<String, String> fields) {
-        return fields.isEmpty() ? EarlierWording.status(this) : PortStatus.read(fields);
-    }
-
-    /** Adds what other attributes say, which earlier adapters have too. */
-    private StatusDetails details(PortStatus status, Map<String, String> fields, Map<String, String> settings) {
+    /** Adds what other attributes say. */
+    private StatusDetails details(PortStatus status, Map<String, String> fields) {
         StatusDetails given = StatusDetails.read(fields);
         Set<Trait> traits = new HashSet<>(given.traits());
         if (text("Subscription").equals("NON_DURABLE")) {
             traits.add(Trait.NON_DURABLE);
         }
-        String keepOrder = fields.getOrDefault(ORDER_KEY, settings.get(ORDER_KEY));
+        String keepOrder = fields.get(ORDER_KEY);
         if (status.condition() == Condition.RETRYING || "true".equals(keepOrder)) {
             traits.add(Trait.ORDERED);
         }
@@ -119,8 +109,7 @@ final class PortAttributes {
                 Set.of(State.STOPPING, State.STOPPED).contains(status().state()),
                 status().condition() == Condition.PAUSED,
                 values.get("WaitingGroups") instanceof CompositeData[] groups
-                        ? Stream.of(groups).map(WaitingGroup::of).toList()
-                        : WaitingGroup.byClass(byClass, counts("WaitingMoves")));
+                        ? Stream.of(groups).map(WaitingGroup::of).toList() : List.of());
     }
 
     String text(String name) {
@@ -143,7 +132,7 @@ final class PortAttributes {
 
     /** Empty for a port that does not watch them. */
     List<QueueSignal> queues() {
-        return values.getOrDefault("WatchedQueues", values.get("QueueDepths")) instanceof CompositeData[] queues
+        return values.get("WatchedQueues") instanceof CompositeData[] queues
                 ? Stream.of(queues).map(QueueSignal::of).toList() : List.of();
     }
 

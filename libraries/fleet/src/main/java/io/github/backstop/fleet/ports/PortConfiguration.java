@@ -7,8 +7,8 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * What a port does with a failing message, and what is saved for it. Both are empty if its adapter has stopped, is of a
- * release before 0.7.0, or does not answer.
+ * What a port does with a failing message, and what is saved for it. Both are empty if its adapter has stopped or
+ * does not answer.
  */
 public record PortConfiguration(Optional<OpenForecast> onFailure, Optional<SavedSettings> savedSettings) {
 

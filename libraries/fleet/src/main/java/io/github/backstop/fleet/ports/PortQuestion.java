@@ -4,7 +4,6 @@ package io.github.backstop.fleet.ports;
 import io.github.backstop.port.check.ChannelLimits;
 import io.github.backstop.port.check.ChannelUse;
 import io.github.backstop.port.check.Finding;
-import io.github.backstop.port.check.NodeId;
 import io.github.backstop.port.check.ServerReport;
 import java.util.Arrays;
 import java.util.List;
@@ -26,7 +25,6 @@ public record PortQuestion<T>(String type, String method, List<Object> arguments
     private static final String CHECK = "Check";
     private static final String PORT = "ListenerPort";
 
-    /** An adapter up to 0.10.0 refuses this, {@link #portFindings} and {@link #serverReport}. */
     public static PortQuestion<String> adapterId() {
         return new PortQuestion<>(CHECK, "getAttribute", List.of("AdapterId"), String.class::cast);
     }
@@ -42,16 +40,6 @@ public record PortQuestion<T>(String type, String method, List<Object> arguments
         String[] signature = {String[].class.getName()};
         return new PortQuestion<>(CHECK, "invoke", List.of("checkServer", values, signature),
                 rows -> ServerReport.ofRows((String[][]) rows));
-    }
-
-    /** Reads the whole set-up of the server for this one port. */
-    public static PortQuestion<List<Finding>> portAndServerFindings() {
-        return check("check", PortQuestion::findings);
-    }
-
-    /** Empty if the port's server has none. */
-    public static PortQuestion<Optional<NodeId>> nodeId() {
-        return check("nodeId", answer -> row(answer).map(NodeId::ofRow));
     }
 
     /** Empty if the port connects through no channel of its own. */
@@ -85,7 +73,7 @@ public record PortQuestion<T>(String type, String method, List<Object> arguments
         });
     }
 
-    /** Makes the port forget a message, and gives whether it knew it. An adapter up to 0.13.0 refuses this. */
+    /** Makes the port forget a message, and gives whether it knew it. */
     public static PortQuestion<Boolean> erase(String messageId) {
         Object[] values = {messageId};
         String[] signature = {String.class.getName()};

@@ -11,7 +11,7 @@ import javax.management.AttributeList;
 /**
  * A port as programs watch it.
  *
- * @param stops        how often it stopped, by whoever stopped it; empty for a port of an older release
+ * @param stops        how often it stopped, by whoever stopped it
  * @param dispositions how many messages its engine moved, by what became of them
  * @param failingSince when the message in its way failed first, as far as that is remembered; null: there is none
  * @param members      empty unless it reads a whole group

@@ -6,7 +6,6 @@ import io.github.backstop.platform.recovery.AwaitedResource;
 import io.github.backstop.platform.recovery.Orphans;
 import io.github.backstop.platform.recovery.PartialCommits;
 import io.github.backstop.platform.recovery.RecoveryWait;
-import io.github.backstop.port.failure.Cause;
 import io.github.backstop.port.management.OpenForecast;
 import io.github.backstop.port.management.SavedSettings;
 import java.lang.management.ManagementFactory;
@@ -27,7 +26,6 @@ import javax.management.JMException;
 import javax.management.MBeanServer;
 import javax.management.MalformedObjectNameException;
 import javax.management.ObjectName;
-import javax.management.ReflectionException;
 import javax.management.openmbean.CompositeData;
 
 /**
@@ -130,11 +128,7 @@ public final class Ports {
     }
 
     private PortAttributes periodicAttributes(ObjectName port) throws JMException {
-        PortAttributes attributes = new PortAttributes(server.getAttributes(port, PortAttributes.PERIODIC));
-        if (attributes.needsOthers()) {
-            attributes.add(server.getAttributes(port, PortAttributes.OTHERS));
-        }
-        return attributes;
+        return new PortAttributes(server.getAttributes(port, PortAttributes.PERIODIC));
     }
 
     /** Empty unless the port reads a whole queue manager group. */
@@ -173,7 +167,7 @@ public final class Ports {
         try {
             return Stream.of(settings(portName)).filter(setting -> name.equals(setting.get("name")))
                     .map(setting -> String.valueOf(setting.get("value"))).filter(value -> !value.isBlank()).findFirst();
-        } catch (NoSuchPortException | PortRefusedException undeployedOrOlderAdapter) {
+        } catch (NoSuchPortException | PortRefusedException undeployed) {
             return Optional.empty();
         }
     }
@@ -222,22 +216,11 @@ public final class Ports {
     }
 
     public void stopWithFleet(String portName, String operator) {
-        invokeOrElse(portName, "stopWithFleet", "stop", operator);
+        invoke(portName, "stopWithFleet", new Object[] {operator}, TEXT);
     }
 
     public void liftFleetStop(String portName, String operator) {
-        invokeOrElse(portName, "liftFleetStop", "start", operator);
-    }
-
-    /** @param earlier the nearest operation of an adapter up to 0.7.0 */
-    private void invokeOrElse(String portName, String operation, String earlier, String operator) {
-        PortCall.on("ListenerPort", portName, name -> {
-            try {
-                return server.invoke(name, operation, new Object[] {operator}, new String[] {TEXT});
-            } catch (ReflectionException unknown) {
-                return server.invoke(name, earlier, new Object[] {operator}, new String[] {TEXT});
-            }
-        });
+        invoke(portName, "liftFleetStop", new Object[] {operator}, TEXT);
     }
 
     /** On each server that was stopped with this one. */
@@ -305,9 +288,6 @@ public final class Ports {
 
     /** Has the port retry or move all with this cause that had failed by then, and returns their number. */
     public int endWaiting(String portName, String cause, Instant asOf, boolean move, String operator) {
-        if (Cause.isId(cause)) {
-            attribute(portName, "WaitingGroups"); // an older adapter refuses this, but would take the id for a class
-        }
         Object[] arguments = {WaitingCounts.classOf(cause), asOf.toEpochMilli(), move, operator};
         return (Integer) invoke(portName, "endWaiting", arguments, TEXT, "long", "boolean", TEXT);
     }

@@ -14,11 +14,10 @@ import javax.management.openmbean.CompositeData;
  * @param place          INPUT, BACKOUT or DEAD_LETTER
  * @param baseQueue      the queue behind an alias, otherwise the queue itself
  * @param queueManager   empty behind a wrapped adapter
- * @param queueManagerId tells queue managers of the same name apart; empty if the adapter is too old to report it
+ * @param queueManagerId tells queue managers of the same name apart
  * @param depth          includes the messages of other ports and programs
  * @param capped         whether counting stopped at a limit, so that the queue may hold more
  * @param oldest         null if the queue is empty or cannot be browsed
- * @param sampledAt      null if the adapter is too old to report it
  * @param capacity       its MAXDEPTH; -1 if that is unknown
  * @param firstExpiry    the earliest among its first messages
  */
@@ -28,10 +27,10 @@ public record QueueSignal(String place, String queue, String baseQueue, String q
 
     static QueueSignal of(CompositeData data) {
         return new QueueSignal(text(data, "place"), text(data, "queue"),
-                text(data, data.containsKey("baseQueue") ? "baseQueue" : "queue"), text(data, "queueManager"),
+                text(data, "baseQueue"), text(data, "queueManager"),
                 text(data, "queueManagerId"), (Long) data.get("depth"), Boolean.parseBoolean(text(data, "capped")),
                 time(text(data, "oldestPutTime")), time(text(data, "sampledAt")),
-                data.containsKey("capacity") ? (Long) data.get("capacity") : -1,
+                (Long) data.get("capacity"),
                 Optional.ofNullable(time(text(data, "firstExpiry"))));
     }
 
@@ -57,7 +56,7 @@ public record QueueSignal(String place, String queue, String baseQueue, String q
     }
 
     private static String text(CompositeData data, String key) {
-        return data.containsKey(key) ? Objects.toString(data.get(key), "") : "";
+        return Objects.toString(data.get(key), "");
     }
 
     private static Instant time(String text) {

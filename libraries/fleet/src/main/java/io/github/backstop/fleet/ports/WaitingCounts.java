@@ -1,12 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.fleet.ports;
 
-import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * How many messages wait for a retry on one server. Without retryFor, and with an older adapter, none does.
+ * How many messages wait for a retry on one server. Without retryFor, none does.
  *
  * @param causes by the class of the exception, or "none" for a rollback without one
  */
@@ -29,9 +28,5 @@ public record WaitingCounts(Map<String, Long> causes) {
 
     public long total() {
         return causes.values().stream().mapToLong(Long::longValue).sum();
-    }
-
-    public List<Map.Entry<String, Long>> mostFirst() {
-        return causes.entrySet().stream().sorted(Map.Entry.<String, Long>comparingByValue().reversed()).toList();
     }
 }

@@ -21,8 +21,7 @@ public record WaitingList(WaitingCounts counts, List<WaitingMessage> first, bool
     public static final WaitingList EMPTY =
             new WaitingList(new WaitingCounts(Map.of()), List.of(), false, false, List.of());
 
-    private static final String[] ATTRIBUTES =
-            {"Status", "State", "Condition", "WaitingCauses", "WaitingMessages", "WaitingMoves", "WaitingGroups"};
+    private static final String[] ATTRIBUTES = {"Status", "WaitingCauses", "WaitingMessages", "WaitingGroups"};
 
     /** Returns whether the times of the moves mean anything. Otherwise they slide with the clock. */
     public boolean clocksRun() {
@@ -33,7 +32,6 @@ public record WaitingList(WaitingCounts counts, List<WaitingMessage> first, bool
         return groups.stream().filter(group -> group.id().equals(id)).findFirst();
     }
 
-    /** An older adapter leaves out the attributes that it lacks, which gives an empty list. */
     static WaitingList read(MBeanServer server, String port) {
         return new PortAttributes((AttributeList) PortCall.on("ListenerPort", port,
                 name -> server.getAttributes(name, ATTRIBUTES))).waitingList();

@@ -35,9 +35,7 @@ public interface ListenerPortMXBean {
 
     String handleMessage(String verb, String place, String messageId, String operator);
 
-    default String resendMessage(String place, String messageId, String failedOn, String operator) {
-        return handleMessage("resend", place, messageId, operator);
-    }
+    String resendMessage(String place, String messageId, String failedOn, String operator);
 
     record Setting(String name, String value) {
     }

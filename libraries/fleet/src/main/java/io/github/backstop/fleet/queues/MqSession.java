@@ -2,6 +2,11 @@
 package io.github.backstop.fleet.queues;
 
 import io.github.backstop.fleet.ports.PortRefusedException;
+import io.github.backstop.port.management.ContentFilter;
+import io.github.backstop.port.management.QueueAccessMXBean;
+import io.github.backstop.port.management.ScannedMessage;
+import io.github.backstop.port.management.Transfer;
+import io.github.backstop.port.management.TransferResult;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
@@ -10,7 +15,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import javax.management.ReflectionException;
 
 /** A session of the adapter on IBM MQ. */
 final class MqSession implements QueueSession {
@@ -80,14 +84,7 @@ final class MqSession implements QueueSession {
 
     @Override
     public List<ScannedMessage> scan(String queue, ContentFilter filter, int needed) {
-        try {
-            return access.scanAtMost(id, queue, filter, needed);
-        } catch (PortRefusedException e) {
-            if (e.getCause() instanceof ReflectionException) { // an adapter up to 0.13.0, during a rolling upgrade
-                return scan(queue, filter);
-            }
-            throw e;
-        }
+        return access.scanAtMost(id, queue, filter, needed);
     }
 
     @Override
@@ -144,7 +141,7 @@ final class MqSession implements QueueSession {
     public void noteHandled(String messageId, String text, String operator) {
         try {
             access.noteHandled(messageId, text, operator);
-        } catch (PortRefusedException olderOrUndeployed) {
+        } catch (PortRefusedException undeployed) {
             // the audit has it, and a port that waits finds out at its next retry
         }
     }

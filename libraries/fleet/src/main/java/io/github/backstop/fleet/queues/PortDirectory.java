@@ -5,6 +5,7 @@ import io.github.backstop.fleet.ports.MemberView;
 import io.github.backstop.fleet.ports.OtherPorts;
 import io.github.backstop.fleet.ports.PortCall;
 import io.github.backstop.fleet.ports.PortRefusedException;
+import io.github.backstop.port.management.QueueAccessMXBean;
 import io.github.backstop.port.status.SubscriptionQueues;
 import java.io.IOException;
 import java.lang.reflect.InvocationHandler;
@@ -81,7 +82,7 @@ public final class PortDirectory {
         if (server.isRegistered(objectName(ACCESS, port))) {
             QueueAccessMXBean access = proxy(ACCESS, port, QueueAccessMXBean.class);
             String queue = access.getInputQueue();
-            SubscriptionQueues subscription = queue.isEmpty() ? subscription(port, access) : SubscriptionQueues.NONE;
+            SubscriptionQueues subscription = queue.isEmpty() ? access.getSubscription() : SubscriptionQueues.NONE;
             return new PortRoute(port, false, access.getConnection(), queue.isEmpty() ? subscription.queue() : queue,
                     access.getBackoutRequeueQueue(), "", "", port, subscription);
         }
@@ -90,23 +91,11 @@ public final class PortDirectory {
             return new PortRoute(port, false, proxy(ACCESS, standIn.port(), QueueAccessMXBean.class).getConnection(),
                     standIn.input(), standIn.backout(), "", "", standIn.port(), standIn.subscription());
         }
-        if (server.isRegistered(objectName("DeadLetterQueue", port))) {
-            throw new PortRefusedException("its adapter is older than the console; deploy both from one release");
-        }
         Map<String, String> settings = new HashMap<>();
         port(port).getSettingsInForce().forEach(setting -> settings.put(setting.name(), setting.value().strip()));
         return new PortRoute(port, true, settings.getOrDefault("requeueConnectionFactory", ""),
                 port(port).getDestination(), settings.getOrDefault("backoutRequeueQueue", ""),
                 settings.getOrDefault("deadLetterQueue", ""), "", port, SubscriptionQueues.NONE);
-    }
-
-    private SubscriptionQueues subscription(String port, QueueAccessMXBean access) {
-        try {
-            return access.getSubscription();
-        } catch (PortRefusedException olderAdapter) {
-            return new SubscriptionQueues(port(port).getDestination(), "", "",
-                    "its adapter does not name the subscription's queue");
-        }
     }
 
     /** Returns the route to the queue with this {@link FailureQueue#key}, which may be on any member of a group. */

@@ -35,11 +35,11 @@ public record PortResend(MBeanServer server, Journal journal) {
             }
             ListenerPortMXBean.Content read = new PortDirectory(server).port(port).readMessage(place, messageId, 0);
             MessageKey key = new MessageKey(messageId.split("-", 2)[0], fingerprint)
-                    .ofCopy(read == null ? "" : "ID:" + read.headers().getOrDefault("CorrelId", ""));
+                    .ofCopy(read == null ? "" : "ID:" + read.headers().getOrDefault("MQMD.CorrelId", ""));
             return Optional.ofNullable(journal.spans(List.of(key)).get(key)).map(spans -> spans.stream()
                     .map(span -> queueOf(span.latest())).distinct().collect(Collectors.joining("\n")));
         } catch (PortRefusedException | JournalUnavailableException unknown) {
-            return Optional.empty(); // an older adapter, or no journal: the message's headers decide
+            return Optional.empty(); // the port refuses, or no journal: the message's headers decide
         }
     }
 

@@ -1,6 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.fleet.queues;
 
+import io.github.backstop.port.management.ContentFilter;
+import io.github.backstop.port.management.ScannedMessage;
+import io.github.backstop.port.management.Transfer;
+import io.github.backstop.port.management.TransferResult;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.List;

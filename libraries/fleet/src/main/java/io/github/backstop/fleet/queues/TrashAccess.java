@@ -2,9 +2,12 @@
 package io.github.backstop.fleet.queues;
 
 import io.github.backstop.fleet.journal.Sql;
-import io.github.backstop.fleet.ports.PortRefusedException;
+import io.github.backstop.port.management.Described;
+import io.github.backstop.port.management.Descriptor;
+import io.github.backstop.port.management.QueueAccessMXBean;
+import io.github.backstop.port.management.Transfer;
+import io.github.backstop.port.management.TransferResult;
 import java.util.List;
-import javax.management.ReflectionException;
 
 /** What a session on IBM MQ can do with a trash queue. The adapter's MXBean documents each call. */
 public final class TrashAccess {
@@ -19,14 +22,7 @@ public final class TrashAccess {
     }
 
     public String problem(String queue) {
-        try {
-            return access.trashProblem(session, queue);
-        } catch (PortRefusedException e) {
-            if (e.getCause() instanceof ReflectionException) {
-                return "the port's adapter is older than the console";
-            }
-            throw e;
-        }
+        return access.trashProblem(session, queue);
     }
 
     public List<Described> descriptors(String queue, List<String> names) {

@@ -2,6 +2,8 @@
 package io.github.backstop.fleet.queues;
 
 import io.github.backstop.port.failure.IdSearch;
+import io.github.backstop.port.management.ContentFilter;
+import io.github.backstop.port.management.ScannedMessage;
 import io.github.backstop.port.management.ScannedRow;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;

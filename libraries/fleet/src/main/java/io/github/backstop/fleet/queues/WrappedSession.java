@@ -2,6 +2,11 @@
 package io.github.backstop.fleet.queues;
 
 import io.github.backstop.fleet.ports.PortRefusedException;
+import io.github.backstop.port.management.ContentFilter;
+import io.github.backstop.port.management.ScannedMessage;
+import io.github.backstop.port.management.Transfer;
+import io.github.backstop.port.management.Transfer.Action;
+import io.github.backstop.port.management.TransferResult;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.HashMap;

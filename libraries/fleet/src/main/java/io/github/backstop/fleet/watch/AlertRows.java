@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 
 /**
  * The table of troubles that have been reported. It lets one server report for all. A port's alert has its marks
- * in the column of the witnesses, where 0.10.0 keeps them without acting on them.
+ * in the column of the witnesses.
  */
 final class AlertRows {
     private static final String ONE = " where kind = ? and subject = ?";

@@ -79,7 +79,7 @@ final class Outbox {
         return answer.isFinal();
     }
 
-    /** Shifts the time of the attempt, from which servers of every release work out the next. */
+    /** Shifts the time of the attempt, from which all servers work out the next. */
     private void retryAfter(Waiting waiting, Duration wait) {
         int attempts = waiting.attempts() + 1;
         database.transaction(connection -> Sql.update(connection, "update backstop_notification set tried_at = "

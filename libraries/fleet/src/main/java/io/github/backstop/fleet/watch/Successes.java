@@ -11,8 +11,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Whether each port has committed a delivery since its last trouble, on any server. It compares the fleet's counters,
- * which every release publishes. Only one thread calls it.
+ * Whether each port has committed a delivery since its last trouble, on any server. It compares the fleet's counters.
+ * Only one thread calls it.
  */
 final class Successes {
     /** Other servers show a stall for up to this long after the commit that has ended it. */

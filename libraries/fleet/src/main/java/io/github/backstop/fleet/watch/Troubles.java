@@ -16,9 +16,6 @@ import java.util.Optional;
 /**
  * Judges each trouble: it is present, absent or not known. Only evidence makes it absent, and what is not known is left
  * out, so that its alert stays as it is. An alert whose subject nobody can see any more ends as "no longer watched".
- *
- * <p>Servers of 0.9.0 may judge the same fleet. An alert of a kind that they know must begin only where they begin it,
- * and must not end there, or the releases would take turns.
  */
 final class Troubles {
     /** The view may be older than the first reading of the known ports, and afterSeconds may be 0. */

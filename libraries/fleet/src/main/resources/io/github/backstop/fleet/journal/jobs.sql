@@ -3,7 +3,7 @@
 create table if not exists backstop_job (
     id              varchar primary key,
     action          varchar not null,
-    -- UNDO or EDIT, whose action is MOVE, because a console of 0.13.0 cannot list a job with another one
+    -- UNDO or EDIT, whose action is MOVE, so that the jobs can still be listed after going back to 0.13.0
     exact_action    varchar not null default '',
     dry_run         boolean not null,
     operator_name   varchar not null,

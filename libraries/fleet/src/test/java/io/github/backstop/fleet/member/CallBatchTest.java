@@ -4,9 +4,6 @@ package io.github.backstop.fleet.member;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.io.ObjectInputStream;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,13 +19,8 @@ import javax.management.StandardMBean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 class CallBatchTest {
-    /** The request of {@link #threeCalls} and its reply, as that release wrote them, but unencrypted. */
-    private static final Path RELEASED = Path.of("src/test/resources/released/0.11.0/batch.ser");
-
     private final MBeanServer jmx = MBeanServerFactory.newMBeanServer();
     private final CallBatch batch = new CallBatch();
     private final CompletableFuture<String> released = new CompletableFuture<>();
@@ -54,19 +46,18 @@ class CallBatchTest {
         released.complete("too late");
     }
 
-    @ParameterizedTest
-    @CsvSource({"true, 1", "false, 4"})
-    void aServerThatKnowsNoBatchGetsEachCallByItself(boolean knowsBatches, int relayed) throws JMException {
+    @Test
+    void allCallsTravelInOneRequest() throws JMException {
         List<CompletableFuture<Object[]>> replies = threeCalls();
         AtomicInteger requests = new AtomicInteger();
 
         batch.runOn(request -> {
             requests.incrementAndGet();
-            return knowsBatches ? CallBatch.answer(request, jmx, Duration.ZERO) : MBeanCall.answer(request, jmx);
+            return CallBatch.answer(request, jmx, Duration.ZERO);
         }, deadline);
 
         assertEachHasItsOwnEnding(replies);
-        assertThat(requests).hasValue(relayed);
+        assertThat(requests).hasValue(1);
     }
 
     @Test
@@ -89,20 +80,6 @@ class CallBatchTest {
         batch.runOn(request -> CallBatch.answer(request, jmx, Duration.ofMinutes(1)), deadline);
 
         assertThat(replies).noneMatch(CompletableFuture::isDone);
-    }
-
-    @Test
-    void answersAReleasedBatchAndReadsItsReply() throws Exception {
-        try (ObjectInputStream in = new ObjectInputStream(Files.newInputStream(RELEASED))) {
-            Object[] request = (Object[]) in.readObject();
-            Object[] reply = (Object[]) in.readObject();
-            List<CompletableFuture<Object[]>> replies = threeCalls();
-
-            batch.runOn(any -> reply, deadline);
-
-            assertEachHasItsOwnEnding(replies);
-            assertThat(CallBatch.answer(request, jmx, Duration.ZERO)).isEqualTo(reply);
-        }
     }
 
     private List<CompletableFuture<Object[]>> threeCalls() throws JMException {

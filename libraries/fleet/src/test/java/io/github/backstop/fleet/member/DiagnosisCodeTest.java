@@ -106,7 +106,6 @@ class DiagnosisCodeTest {
         assertThat(code(report(FactsColumn.read("condition=" + status), 1))).isEqualTo(code);
     }
 
-    /** 0.10.0 does not read these facts, and must choose the same server. */
     @ParameterizedTest
     @CsvSource({"exception=a.A, z.Z", "exception=z.Z, a.A", "traits=EXPIRING, ''"})
     void classesAndExpiryDoNotChooseTheServerThatGivesIt(String ofPoison, String classOfOutage) {

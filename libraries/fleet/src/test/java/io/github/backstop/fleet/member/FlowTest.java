@@ -3,6 +3,7 @@ package io.github.backstop.fleet.member;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.backstop.fleet.member.SimulatedPortMXBean.Poll;
 import io.github.backstop.fleet.ports.Ports;
 import io.github.backstop.port.status.FailingMessages;
 import java.time.Duration;
@@ -28,8 +29,6 @@ class FlowTest {
     private final Counters port = new Counters();
     private long commitsElsewhere;
 
-    public record Poll(String place, String queue, long depth, String sampledAt) { }
-
     public record Setting(String name, String value) { }
 
     /** What the flow reads of a port. */
@@ -42,7 +41,7 @@ class FlowTest {
 
         long getMaximumSessions();
 
-        String getState();
+        Map<String, String> getStatus();
 
         Map<String, Long> getWaitingCauses();
 
@@ -88,8 +87,8 @@ class FlowTest {
         }
 
         @Override
-        public String getState() {
-            return "STARTED";
+        public Map<String, String> getStatus() {
+            return Map.of("state", "STARTED", "condition", standby ? "STANDBY" : "STARTED");
         }
 
         @Override
@@ -140,7 +139,7 @@ class FlowTest {
     }
 
     private String polledAt(int second, long depth) {
-        port.polls = List.of(new Poll("INPUT", "Q", depth, Instant.ofEpochSecond(second).toString()));
+        port.polls = List.of(new Poll("INPUT", "Q", depth, Instant.ofEpochSecond(second).toString(), ""));
         return at(second);
     }
 

@@ -6,7 +6,13 @@ import java.util.Map;
 
 /** What the alerts read of a port. */
 public interface SimulatedPortMXBean {
-    record Poll(String place, String queue, long depth, String sampledAt, String firstExpiry) { }
+    record Poll(String place, String queue, String baseQueue, String queueManager, String queueManagerId, long depth,
+            boolean capped, String oldestPutTime, long capacity, String sampledAt, String firstExpiry) {
+
+        Poll(String place, String queue, long depth, String sampledAt, String firstExpiry) {
+            this(place, queue, queue, "", "", depth, false, "", -1, sampledAt, firstExpiry);
+        }
+    }
 
     record Setting(String name, String value) { }
 

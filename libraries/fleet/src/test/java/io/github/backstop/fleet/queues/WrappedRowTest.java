@@ -3,6 +3,8 @@ package io.github.backstop.fleet.queues;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.backstop.port.management.ContentFilter;
+import io.github.backstop.port.management.ScannedMessage;
 import io.github.backstop.port.management.ScannedRow;
 import java.util.List;
 import java.util.Map;

@@ -14,7 +14,6 @@ import java.util.TreeMap;
 import javax.management.JMException;
 import javax.management.MBeanServer;
 import javax.management.ObjectName;
-import javax.management.ReflectionException;
 import javax.management.openmbean.CompositeData;
 
 /** Asks the adapters and Backstop's data sources whether recovery would work, and what is left in doubt. */
@@ -60,7 +59,7 @@ public final class RecoveryFindings {
         String subject = "data source " + pool.name();
         Optional<CompositeData> scan = ask("awaitScan", pool.database());
         String reason = scan.map(answer -> text(answer, "reason"))
-                .orElse("it has not connected yet, or its jar is older than 0.7.0");
+                .orElse("it has not connected yet");
         return switch (scan.map(answer -> text(answer, "status")).orElse("")) {
             case "WORKS" -> Optional.empty();
             case "REFUSED" -> Optional.of(Rule.RECOVERY_SCAN_REFUSED.of(subject, "the database refuses to list its "
@@ -83,13 +82,9 @@ public final class RecoveryFindings {
     /** Each loaded jar has an MXBean, and those that do not know the database answer null. */
     private Optional<CompositeData> ask(String operation, PoolDatabase database) throws JMException {
         for (ObjectName name : named(DATA_SOURCES)) {
-            try {
-                if (jmx.invoke(name, operation, new Object[] {database.name(), database.user()},
-                        new String[] {String.class.getName(), String.class.getName()}) instanceof CompositeData data) {
-                    return Optional.of(data);
-                }
-            } catch (ReflectionException olderJar) {
-                // its pools are named as not checked
+            if (jmx.invoke(name, operation, new Object[] {database.name(), database.user()},
+                    new String[] {String.class.getName(), String.class.getName()}) instanceof CompositeData data) {
+                return Optional.of(data);
             }
         }
         return Optional.empty();

@@ -7,19 +7,13 @@ import java.util.List;
 public interface FleetOperations {
 
     /** Stops the port as part of a stop of all servers. */
-    default void stopWithFleet(String operator) {
-        throw new UnsupportedOperationException("stopWithFleet");
-    }
+    void stopWithFleet(String operator);
 
     /** Ends that stop. An earlier stop of this server alone still holds. */
-    default void liftFleetStop(String operator) {
-        throw new UnsupportedOperationException("liftFleetStop");
-    }
+    void liftFleetStop(String operator);
 
     /** Forgets a message's events, and the texts of its failures. Returns whether the port knew any. */
-    default boolean eraseMessage(String messageId) {
-        throw new UnsupportedOperationException("eraseMessage");
-    }
+    boolean eraseMessage(String messageId);
 
     /**
      * Reads the first 1000 messages of a queue behind a wrapped adapter, in one pass. The port searches their bodies,
@@ -28,7 +22,5 @@ public interface FleetOperations {
      * @param texts to look for in the first 64 KB of each body
      * @throws IllegalStateException if the queue cannot be read
      */
-    default List<ScannedRow> scanMessages(String place, List<String> texts) {
-        throw new UnsupportedOperationException("scanMessages");
-    }
+    List<ScannedRow> scanMessages(String place, List<String> texts);
 }

@@ -33,8 +33,7 @@ public record SavedSettings(List<SavedValue> changes, String problem, String how
         return new SavedSettings(Stream.of((CompositeData[]) data.get("changes")).map(row -> new SavedValue(
                 (String) row.get("name"), (String) row.get("saved"), (String) row.get("inForce"),
                 (String) row.get("unit"))).toList(), (String) data.get("problem"), (String) data.get("howToChange"),
-                data.containsKey("restart") ? (String) data.get("restart") : "",
-                data.containsKey("dropped") ? (String) data.get("dropped") : "");
+                (String) data.get("restart"), (String) data.get("dropped"));
     }
 
     /** Returns whether the port could not start with what is saved, not even after a restart of its application. */

@@ -11,21 +11,20 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What the advice to an operator depends on, beside the {@link PortStatus}. It travels with that. Releases up to 0.8.0
- * give none of it, so a missing trait proves nothing.
+ * What the advice to an operator depends on, beside the {@link PortStatus}. It travels with that.
  *
- * @param fault       why the port cannot read its queue. 0.9.0 takes any problem here for a lost connection.
+ * @param fault       why the port cannot read its queue
  * @param failure     what is known of the failed delivery or the stop behind the condition
  * @param refusedMove which queues refused the message that the port last tried to move
  * @param exception   the class of the exception that the short cause shows; empty if it is not known
- * @param outline     the class, the codes and the frame of that failure, and never its text; empty up to 0.13.0
+ * @param outline     the class, the codes and the frame of that failure, and never its text
  */
 public record StatusDetails(Set<Trait> traits, Fault fault, Fault failure, Fault refusedMove, Limits limits,
         String exception, String outline) {
 
     public static final StatusDetails NONE = read(Map.of());
 
-    /** Other releases read these names. */
+    /** The fleet's table has these names. */
     public enum Trait {
         /** The whole port waits at a failed message. */
         ORDERED,
@@ -86,14 +85,11 @@ public record StatusDetails(Set<Trait> traits, Fault fault, Fault failure, Fault
         return new StatusDetails(more, fault, failure, refusedMove, limits, exception, outline);
     }
 
-    /**
-     * Orders a port's servers, of which the first gives the advice. It leaves out what 0.10.0 does not read, or two
-     * releases would choose different servers and send their actions in turn.
-     */
+    /** Orders a port's servers, of which the first gives the advice. It leaves out what changes often. */
     public String sortKey() {
         Set<Trait> known = new HashSet<>(traits);
         known.remove(Trait.EXPIRING);
-        return new StatusDetails(known, fault, failure, refusedMove, limits, "").fields().toString();
+        return new StatusDetails(known, fault, failure, refusedMove, limits, "", "").fields().toString();
     }
 
     public String traitNames() {

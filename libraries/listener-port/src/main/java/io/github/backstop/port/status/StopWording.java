@@ -9,7 +9,7 @@ public final class StopWording {
 
     private StopWording() { }
 
-    /** Up to 0.7.0, only these words marked a stop of all servers. Such a console still looks for them. */
+    /** In a stop that a release up to 0.7.0 has saved, only these words mark a stop of all servers. */
     public static String ofAllServers(String operator) {
         return operator + ALL_SERVERS;
     }

@@ -27,16 +27,13 @@ public class RecoveryFindingsTest {
 
     public record Scan(String status, String reason) { }
 
-    /** What a jar of 0.6.0 offers. */
-    public interface Released {
+    public interface Scanning {
         List<Branch> getPendingBranches();
 
         default List<Branch> getUnclaimedDecisions() {
             return List.of();
         }
-    }
 
-    public interface Scanning extends Released {
         default void startScan(String database, String user) { }
 
         Scan awaitScan(String database, String user);
@@ -61,28 +58,28 @@ public class RecoveryFindingsTest {
         "LOGIN_REFUSED, COMMIT, 0, WARNING DATABASE_LOGIN_REFUSED",
         "NOT_CHECKED, COMMIT, 0, UNCHECKED", "OF_A_LATER_RELEASE, COMMIT, 0, UNCHECKED"})
     void aRefusedScanAndAnOverdueBranchFail(String scan, String outcome, long age, String expected) throws JMException {
-        register("DatabaseTransactions", new DataSource(scan, outcome, age), Scanning.class);
+        register("DatabaseTransactions", new DataSource(scan, outcome, age));
 
         assertThat(findings(SHOP)).isEqualTo(expected);
     }
 
     @Test
-    void aPoolThatWasRemovedIsNotAsked() throws JMException {
-        register("DatabaseTransactions", new DataSource("REFUSED", "COMMIT", 0), Scanning.class);
-
-        assertThat(findings()).isEmpty();
-    }
-
-    @ParameterizedTest
-    @CsvSource({"DatabaseTransactions", "Transactions"})
-    void anOlderJarCannotScanButItsBranchesCount(String type) throws JMException {
-        register(type, new DataSource("", "UNKNOWN", 60), Released.class);
+    void theAdaptersBranchesCountWhileNoDataSourceAnswers() throws JMException {
+        register("Transactions", new DataSource("", "UNKNOWN", 60));
 
         assertThat(findings(SHOP)).isEqualTo("UNCHECKED; WARNING BRANCH_OVERDUE");
     }
 
-    private <T> void register(String type, T bean, Class<T> view) throws JMException {
-        jmx.registerMBean(new StandardMBean(bean, view, true), new ObjectName("io.github.backstop:id=a,type=" + type));
+    @Test
+    void aPoolThatWasRemovedIsNotAsked() throws JMException {
+        register("DatabaseTransactions", new DataSource("REFUSED", "COMMIT", 0));
+
+        assertThat(findings()).isEmpty();
+    }
+
+    private void register(String type, Scanning bean) throws JMException {
+        jmx.registerMBean(new StandardMBean(bean, Scanning.class, true),
+                new ObjectName("io.github.backstop:id=a,type=" + type));
     }
 
     private String findings(JdbcPool... pools) {

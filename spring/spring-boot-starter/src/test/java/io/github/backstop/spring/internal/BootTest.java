@@ -107,10 +107,8 @@ class BootTest {
         await().until(() -> meters.scrape().contains(expected.get(4)) && meters.scrape().contains(expected.get(0)));
         assertThat(meters.scrape()).contains(expected)
                 .contains("backstop_port_condition{condition=\"started\",port=\"ORDERS\"} 1");
-        for (String release : List.of("d5d2f5ad", "2b354823", "29b144cf")) {
-            List<String> series = Files.readAllLines(RELEASED.resolve(release + "/series.txt"));
-            await().untilAsserted(() -> assertThat(meters.scrape()).contains(series));
-        }
+        List<String> series = Files.readAllLines(RELEASED.resolve("series.txt"));
+        await().untilAsserted(() -> assertThat(meters.scrape()).contains(series));
         String manual = Files.readString(Path.of("../../docs/reference/signals.md"));
         assertThat(Pattern.compile("(?m)^backstop_\\w+").matcher(meters.scrape()).results()
                 .map(name -> "`" + name.group().replaceFirst("_(bucket|count|sum|max)$", "") + "`"))
@@ -122,7 +120,7 @@ class BootTest {
         assertThat(ofPorts()).contains("status=UP");
         assertThat(call("Listenerports", "act", "ORDERS", "stop").toString()).contains("state=STOPPED");
         assertThat(ofPorts()).contains("status=DEGRADED");
-        assertThat(component("listenerPorts").get("details")).as("as in 0.4.0")
+        assertThat(component("listenerPorts").get("details"))
                 .isEqualTo(Map.of("ORDERS", "OPERATOR: " + Ports.port("ORDERS").getReason(), "STRICT", "STARTED"));
         assertThat(component("listenerPortConditions").get("details"))
                 .isEqualTo(Map.of("ORDERS", "Stopped", "STRICT", "Started"));
@@ -141,7 +139,7 @@ class BootTest {
     }
 
     @Test
-    void healthIsAsReleasedExceptThatTheConditionsLowerNoGroup() throws JMException, IOException {
+    void healthIsAsReleased() throws JMException, IOException {
         call("Listenerports", "act", "ORDERS", "stop");
         try {
             Map<?, ?> group = (Map<?, ?>) ManagementFactory.getPlatformMBeanServer().invoke(
@@ -155,8 +153,7 @@ class BootTest {
                         .forEach((port, detail) -> lines.add(name + " " + port + ": " + detail));
             }
 
-            assertThat(lines).containsAll(Files.readString(RELEASED.resolve("2b354823/health.txt"))
-                    .replaceAll("(group web|listenerPortConditions): DEGRADED", "$1: UP").lines().toList());
+            assertThat(lines).containsAll(Files.readAllLines(RELEASED.resolve("health.txt")));
         } finally {
             call("Listenerports", "act", "ORDERS", "start");
         }

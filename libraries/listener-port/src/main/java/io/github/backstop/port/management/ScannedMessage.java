@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.github.backstop.ra.access;
+package io.github.backstop.port.management;
 
 /**
  * What the console indexes of a message. It includes no part of the body.
  *
  * @param name           the MsgId with the qualifier that tells it from duplicates
+ * @param messageId      under which it failed, which for a copy is not part of its name
  * @param time           of the dead-letter header, else of the put, in epoch milliseconds; 0 if it has neither
  * @param jmsDestination the queue in {@code jms.Dst}, which the sender controls
  * @param deadLetter     null without a dead-letter header

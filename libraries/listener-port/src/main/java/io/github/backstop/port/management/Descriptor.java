@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.github.backstop.fleet.queues;
+package io.github.backstop.port.management;
 
 /**
  * The fields of the MQMD that a message does not keep on a trash queue.

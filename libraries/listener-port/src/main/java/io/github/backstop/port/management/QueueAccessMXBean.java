@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.github.backstop.ra.access;
+package io.github.backstop.port.management;
 
 import io.github.backstop.port.status.SubscriptionQueues;
 import java.util.List;
@@ -85,14 +85,6 @@ public interface QueueAccessMXBean {
     /** Tells the port what a job has done with a message of its input queue, such as "was deleted". */
     void noteHandled(String messageId, String text, String operator);
 
-    /** The fields of the MQMD that a message does not keep on a trash queue. */
-    record Descriptor(int report, int expiry, int feedback) {
-    }
-
-    /** A message's exact name, and its fields. */
-    record Described(String name, Descriptor descriptor) {
-    }
-
     /** Identifies the queue manager that a session has reached. */
     record QueueManagerInfo(String name, String id, String deadLetterQueue) {
     }
@@ -101,19 +93,4 @@ public interface QueueAccessMXBean {
     record MessageHeaders(String name, List<String> names, List<String> values, String format, int ccsid,
             String charset, int bodyLength) {
     }
-
-    /** What to do with one message. A dry run finds it and opens the target. */
-    record Transfer(Action action, String queue, String name, String target, String targetManager, boolean dryRun,
-            String operator) {
-    }
-
-    /** A resend removes the dead-letter header; a move keeps it. */
-    enum Action { RESEND, MOVE, DELETE }
-
-    /** How a transfer ended, with the reason for a refusal. */
-    record TransferResult(Status status, String reason) {
-    }
-
-    /** Only DONE changes a queue. */
-    enum Status { DONE, GONE, REFUSED, CANCELLED }
 }
