@@ -122,7 +122,7 @@ record LoginSettings(Set<Method> methods, Duration recheck, Duration passwordLog
 
     private static String secret(String file) {
         try {
-            String secret = SettingsFile.read(Path.of(file), MAX_SECRET_BYTES).strip();
+            String secret = SettingsFile.read(Path.of(file), MAX_SECRET_BYTES, "").strip();
             if (!secret.matches("[ -~]+")) {
                 throw new IllegalArgumentException("expected one line of ASCII");
             }

@@ -52,7 +52,7 @@ final class RolesFile {
     }
 
     private static List<Grant> read(Path file) throws IOException {
-        List<String> lines = SettingsFile.read(file, MAX_BYTES).lines().map(String::strip).toList();
+        List<String> lines = SettingsFile.read(file, MAX_BYTES, "#").lines().map(String::strip).toList();
         List<Grant> grants = new ArrayList<>();
         for (int i = 0; i < lines.size(); i++) {
             if (!lines.get(i).isEmpty() && !lines.get(i).startsWith("#")) {

@@ -42,7 +42,7 @@ final class ScrapeToken {
     /** Read for each scrape, so that the token can be replaced without a restart. */
     private static boolean matchesFile(String file, String offered) {
         try {
-            String token = SettingsFile.read(Path.of(file), LARGEST_FILE).strip();
+            String token = SettingsFile.read(Path.of(file), LARGEST_FILE, "").strip();
             if (!token.matches("[ -~]*")) {
                 throw new IOException("expected one line of ASCII, of at most " + LARGEST_FILE + " bytes");
             }

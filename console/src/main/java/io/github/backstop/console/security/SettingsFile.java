@@ -7,14 +7,15 @@ import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Path;
 
-/** Reads a small file that the administrator has written, in whichever encoding the editor chose. */
+/** Reads a small file that the administrator has written. */
 final class SettingsFile {
     private SettingsFile() {
     }
 
-    static String read(Path file, int maxBytes) throws IOException {
+    static String read(Path file, int maxBytes, String commentMarks) throws IOException {
         try {
-            return TextReader.readString(file, new TextFormat("a file of the console", maxBytes, maxBytes, "#", false));
+            return TextReader.readString(file,
+                    new TextFormat("a file of the console", maxBytes, maxBytes, commentMarks, false));
         } catch (FileSystemException unreadable) {
             throw new IOException("it cannot be read (" + unreadable + ")", unreadable);
         }

@@ -5,11 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
-import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -59,11 +57,13 @@ class LoginSettingsTest {
     }
 
     @Test
-    void readsARolesFileInTheEncodingsOfWindows() throws Exception {
-        for (Charset charset : List.of(StandardCharsets.UTF_16, StandardCharsets.ISO_8859_1)) {
-            Path file = Files.writeString(directory.resolve("roles"), "# für\r\nviewer user Jürg: *\r\n", charset);
+    void readsARolesFileWithAMarkButNotInALegacyCodePage() throws Exception {
+        String text = "# für\r\nviewer user Jürg: *\r\n";
+        Path marked = Files.writeString(directory.resolve("marked"), text, StandardCharsets.UTF_16);
+        Path legacy = Files.writeString(directory.resolve("legacy"), text, StandardCharsets.ISO_8859_1);
 
-            assertThat(RolesFile.rolesOf(file, "Jürg", group -> false)).isEqualTo(PortRoles.onAllPorts(false));
-        }
+        assertThat(RolesFile.rolesOf(marked, "Jürg", group -> false)).isEqualTo(PortRoles.onAllPorts(false));
+        assertThatIOException().isThrownBy(() -> RolesFile.check(legacy))
+                .withMessageContaining("line 2: not valid UTF-8");
     }
 }

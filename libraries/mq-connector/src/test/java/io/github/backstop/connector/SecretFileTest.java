@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -96,10 +97,16 @@ class SecretFileTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"UTF-8, '%s'", "UTF-8, '\ufeff%s\r\n'", "UTF-16, '%s\r\n\r\n'", "ISO-8859-1, '\n%s\n'"})
+    @CsvSource({"UTF-8, '%s'", "UTF-8, '\ufeff%s\r\n'", "UTF-16, '%s\r\n\r\n'", "UTF-8, '\n%s\n'"})
     void readsAFileAsEditorsSaveIt(String charset, String layout) throws Exception {
         Files.writeString(file(), layout.replace("%s", " s\u00e9same #1"), Charset.forName(charset));
         assertThat(read()).isEqualTo(" s\u00e9same #1");
+    }
+
+    @Test
+    void readsAMountedSecretWithAnAtSignAndAnAccent() throws Exception {
+        Files.writeString(file(), "Grün@2024");
+        assertThat(read()).isEqualTo("Grün@2024");
     }
 
     @ParameterizedTest

@@ -110,7 +110,7 @@ class StartupScriptTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"UTF-8, true, %s", "UTF-16LE, true, %s", "ISO-8859-1, false, %s", "UTF-8, false, %-72s00010000"})
+    @CsvSource({"UTF-8, true, %s", "UTF-16LE, true, %s", "UTF-8, false, %-72s00010000"})
     void scriptsIniFilesAndUsersFilesAreReadAsEditorsSaveThem(String charset, boolean bom, String layout)
             throws IOException {
         String mark = bom ? "\ufeff" : "";

@@ -25,8 +25,8 @@ class UserInputTest {
     private Path directory;
 
     @ParameterizedTest
-    @CsvSource({"UTF-8, false", "UTF-8, true", "UTF-16LE, true", "UTF-16BE, true", "ISO-8859-1, false"})
-    void aPasswordIsTheFirstLineInAnyEncoding(Charset charset, boolean marked) throws IOException {
+    @CsvSource({"UTF-8, false", "UTF-8, true", "UTF-16LE, true", "UTF-16BE, true"})
+    void aPasswordIsTheFirstLineInUtf8OrWithAMark(Charset charset, boolean marked) throws IOException {
         Path file = Files.writeString(directory.resolve("password"), (marked ? "\ufeff" : "") + " größe 7 \r\nx\r\n",
                 charset);
 

@@ -2,8 +2,10 @@
 package io.github.backstop.common.privacy;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import java.io.IOException;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -114,6 +116,16 @@ class FailClosedTest {
                 StandardCharsets.ISO_8859_1);
 
         assertThat(Privacy.of(file).text("pin=1, n=2")).isEqualTo("pin=*, n=2");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"windows-1250, Příjmení", "windows-1251, Фамилия", "windows-1252, Straße"})
+    void aFileInALegacyCodePageMasksEverything(Charset charset, String field) throws IOException {
+        Path file = Files.writeString(directory.resolve("rules"), "mask card-numbers\nmask field " + field, charset);
+
+        assertThat(Privacy.read(file.toString()).text("{\"" + field + "\":\"Novák\"}")).matches("\\*+");
+        assertThatIOException().isThrownBy(() -> Privacy.of(file))
+                .withMessageStartingWith(file + ", line 2: not valid UTF-8");
     }
 
     @Test

@@ -6,7 +6,7 @@ package io.github.backstop.formats.text;
  *
  * @param description how error messages name the kind, for example "an MQSC script"
  * @param maxBytes the size limit of a file
- * @param maxLineLength the length limit of a line, in bytes (in characters for UTF-16 and UTF-32)
+ * @param maxLineLength the length limit of a line, in characters
  * @param commentMarks the characters that start a comment line; a comment in another encoding is not an error
  * @param sequenceNumbers whether sequence numbers in columns 73 to 80 are removed
  */

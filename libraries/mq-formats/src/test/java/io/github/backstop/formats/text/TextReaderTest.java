@@ -17,8 +17,11 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class TextReaderTest {
@@ -27,22 +30,23 @@ class TextReaderTest {
     private static final String TEXT = "* queues\n\nDESCR('für 5 €…')\nlast\n";
 
     @ParameterizedTest
-    @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE", "UTF-32LE", "UTF-32BE", "windows-1252"})
-    void everyEncodingAndLineEndingGivesTheSameText(String encoding) throws IOException {
-        for (String mark : encoding.startsWith("UTF") ? List.of("", "\ufeff") : List.of("")) {
-            for (String ending : List.of("\n", "\r\n", "\r", "\r\r\n")) {
-                String file = (mark + TEXT.repeat(300)).repeat(2).replace("\n", ending);
-                assertThat(read(file.getBytes(encoding))).isEqualTo(TEXT.repeat(600));
-            }
+    @CsvSource({"UTF-8, false", "UTF-8, true", "UTF-16LE, true", "UTF-16BE, true", "UTF-32LE, true", "UTF-32BE, true"})
+    void everyEncodingAndLineEndingGivesTheSameText(String encoding, boolean marked) throws IOException {
+        for (String ending : List.of("\n", "\r\n", "\r", "\r\r\n", "\u0085")) {
+            String file = ((marked ? "\ufeff" : "") + TEXT.repeat(900)).repeat(2).replace("\n", ending);
+            assertThat(read(file.getBytes(encoding))).isEqualTo(TEXT.repeat(1800));
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"Grün@2024", "Å", "a", "lost \ufffd before", "\ud83d\udd11 \ud800\udc00"})
+    void validTextIsNeverTakenForAnotherEncoding(String password) throws IOException {
+        assertThat(read(password.getBytes(UTF_8))).isEqualTo(password + "\n");
+    }
+
     @Test
-    void theMainframeNewlineEndsLinesOnlyInAFileWithoutOtherEndings() throws IOException {
-        assertThat(read("a\u0085b\u0085".getBytes(UTF_8))).isEqualTo("a\nb\n");
-        assertThat(read("a\u0085b\u0085".getBytes(ISO_8859_1))).isEqualTo("a\nb\n");
-        assertThat(read("a\u0085b\n".getBytes(UTF_8))).isEqualTo("a\u0085b\n");
-        assertThat(read("Å".getBytes(UTF_8))).isEqualTo("Å\n");
+    void theMainframeNewlineIsTextAfterAnotherEnding() throws IOException {
+        assertThat(read("a\nb\u0085c\n".getBytes(UTF_8))).isEqualTo("a\nb\u0085c\n");
     }
 
     @Test
@@ -52,20 +56,34 @@ class TextReaderTest {
         assertThat(read(file.getBytes(UTF_8))).isEqualTo(value + "A +\ninserted\n" + "B".repeat(72) + "\n");
     }
 
-    @Test
-    void mixedEncodingsAreRefusedExceptInComments() throws IOException {
-        String utf8 = new String("ü\n".getBytes(UTF_8), ISO_8859_1);
-        assertThat(read((utf8 + "* ü\n").getBytes(ISO_8859_1))).isEqualTo("ü\n* ü\n");
-        assertThatThrownBy(() -> read((utf8 + "\nü\n").getBytes(ISO_8859_1)))
-                .hasMessage("in, line 3: this line is Latin-1, but line 1 is UTF-8; save the file in one encoding");
+    @ParameterizedTest
+    @CsvSource({"windows-1250, Příjmení", "windows-1251, Фамилия", "windows-1252, Größe", "Shift_JIS, 名前"})
+    void aLegacyCodePageIsRefusedExceptInComments(String encoding, String word) throws IOException {
+        assertThat(read(("* " + word + "\nA\n * " + word).getBytes(encoding)).lines()).hasSize(3).contains("A");
+        assertThatThrownBy(() -> read(("* " + word + "\n\nDESCR('" + word + "')\n").getBytes(encoding)))
+                .hasMessage("in, line 3: not valid UTF-8; save the file as UTF-8 text");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"UTF-16LE", "UTF-16BE", "UTF-32LE", "UTF-32BE"})
+    void wideTextWithoutAMarkIsRefused(String encoding) {
+        assertThatThrownBy(() -> read(TEXT.getBytes(encoding))).hasMessage(
+                "in, line 1: binary data, or UTF-16 without a byte order mark; save the file as UTF-8 text");
     }
 
     @Test
     void unreadableFilesAreRefusedWithLineAndCause() {
-        assertThatThrownBy(() -> read("DEFINE QLOCAL(A)\n".getBytes("IBM037"))).hasMessageContaining("EBCDIC");
-        assertThatThrownBy(() -> read("text\nP\0".getBytes(UTF_8))).hasMessageStartingWith("in, line 2: binary data");
-        assertThatThrownBy(() -> read(Arrays.copyOf("a\nbc".getBytes(UTF_16LE), 7)))
-                .hasMessage("in, line 2: the file ends in the middle of a UTF-16LE character");
+        assertThatThrownBy(() -> read("DEFINE QLOCAL(A)\n".getBytes("IBM037")))
+                .hasMessageStartingWith("in, line 1: not valid UTF-8");
+        assertThatThrownBy(() -> read("text\n* P\0".getBytes(UTF_8))).hasMessageStartingWith("in, line 2: binary data");
+        assertThatThrownBy(() -> read(Arrays.copyOf("\ufeffa\n*c".getBytes(UTF_16LE), 9)))
+                .hasMessageStartingWith("in, line 2: not valid UTF-16LE");
+    }
+
+    @Test
+    void aFileWhoseLineEndingsAreInvalidDoesNotPassAsOneComment() {
+        assertThatThrownBy(() -> read("* queues\u0085DEFINE QLOCAL(A)\u0085".getBytes(ISO_8859_1)))
+                .hasMessageStartingWith("in, line 1: not valid UTF-8");
     }
 
     @Test
@@ -84,11 +102,24 @@ class TextReaderTest {
     void aLineIsReturnedWithoutWaitingForTheNext() throws IOException {
         try (PipedOutputStream keyboard = new PipedOutputStream(); BufferedReader prompt =
                 new BufferedReader(TextReader.of(new PipedInputStream(keyboard), "in", SCRIPT), 2)) {
+            keyboard.write('\n');
+            assertThat(prompt.readLine()).isEmpty();
             keyboard.write("ab\n".getBytes(UTF_8));
             assertThat(prompt.readLine()).isEqualTo("ab");
             keyboard.write("end\r\n".getBytes(UTF_8));
             assertThat(prompt.readLine()).isEqualTo("end");
         }
+    }
+
+    @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "it needs a named pipe")
+    void aPipeIsReadLikeAFile(@TempDir Path directory) throws Exception {
+        Path pipe = directory.resolve("pipe");
+        assertThat(new ProcessBuilder("mkfifo", pipe.toString()).start().waitFor()).isZero();
+        Process writer = new ProcessBuilder("sh", "-c", "echo sesame > \"$0\"", pipe.toString()).start();
+
+        assertThat(PasswordFile.read(pipe)).contains("sesame");
+        assertThat(writer.waitFor()).isZero();
     }
 
     private static String read(byte[] bytes) throws IOException {
