@@ -39,7 +39,6 @@ import jakarta.ws.rs.core.StreamingOutput;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.util.Objects;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.enums.SchemaType;
@@ -200,7 +199,7 @@ public class FailedMessageResource {
             throw new IllegalArgumentException("send the new body as text/plain or application/octet-stream");
         }
         if (text) {
-            edited = TextBody.toStored(RequestText.decode(edited, request, StandardCharsets.UTF_8,
+            edited = TextBody.toStored(RequestText.decode(edited, RequestText.charset(request),
                             Wording.of(", or send its bytes as they are, %s", TextBody.AS_BYTES)),
                     bytes -> read(id, bytes).content(), convert);
         }

@@ -12,6 +12,7 @@ import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 
 /** Reads a request's body, within a limit. */
 final class RequestText {
@@ -27,18 +28,22 @@ final class RequestText {
         return bytes;
     }
 
-    /**
-     * Refuses bytes that are invalid in the request's charset: replacing them would change a message.
-     *
-     * @param otherCure a text or a {@link Wording} that ends the refusal; may be empty
-     */
-    static String decode(byte[] bytes, HttpServletRequest request, Charset byDefault, Object otherCure) {
+    /** Returns the charset that the request names, or UTF-8. */
+    static Charset charset(HttpServletRequest request) {
         String type = request.getHeader(HttpHeaders.CONTENT_TYPE);
         String name = type == null ? null : MediaType.valueOf(type).getParameters().get(MediaType.CHARSET_PARAMETER);
         if (name != null && !Charset.isSupported(name)) {
             throw new IllegalArgumentException("the charset " + name + " is not supported");
         }
-        Charset charset = name == null ? byDefault : Charset.forName(name);
+        return name == null ? StandardCharsets.UTF_8 : Charset.forName(name);
+    }
+
+    /**
+     * Refuses bytes that are invalid in the charset: replacing them would change a message.
+     *
+     * @param otherCure a text or a {@link Wording} that ends the refusal; may be empty
+     */
+    static String decode(byte[] bytes, Charset charset, Object otherCure) {
         try {
             return charset.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
         } catch (CharacterCodingException invalid) {

@@ -37,6 +37,17 @@ class DeadLetterApiTest {
         assertThat(queue.asked).containsExactly("browse,BOQ,,,3,256,", "copy,BOQ,OTHER,ID:4711,0,256,");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
+    void anImportIsReadAsItsByteOrderMarkSays(String encoding) throws Exception {
+        FakeDeadLetters queue = new FakeDeadLetters().in(API.server, "LP");
+
+        API.send(ApiRuntime.request("POST /ports/LP/queue-work?verb=import&queue=Q")
+                .content("\ufeffS \"Müller\"".getBytes(encoding)).header("Content-Type", "text/plain; charset=UTF-8"));
+
+        assertThat(queue.asked).singleElement().asString().endsWith("S \"Müller\"");
+    }
+
     @Test
     void theApiSendsBackAndCancels() throws Exception {
         FakeDeadLetters queue = new FakeDeadLetters().in(API.server, "LP/A");
