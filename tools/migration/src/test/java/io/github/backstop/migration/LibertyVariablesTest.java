@@ -4,6 +4,7 @@ package io.github.backstop.migration;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.charset.Charset;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -51,6 +52,25 @@ class LibertyVariablesTest {
         assertThat(input.written("secrets.env")).contains("\n" + name + "=prod\n");
         assertThat(input.written("payara.sh")).contains("hostName=${ENV\\=" + name + "}");
         assertThat(input.written("liberty-server.xml")).contains("hostName=\"${mq.host}\"");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"ISO-8859-1, Köln, Köln", "US-ASCII, K\\u00f6ln, Köln", "UTF-8, Köln, KÃ¶ln"})
+    void propertiesAreLatin1AsForLiberty(Charset charset, String written, String value) throws Exception {
+        input.write(SERVER + "bootstrap.properties", ("mq.host=" + written).getBytes(charset));
+
+        migrate("", "hostName='${mq.host}'");
+
+        assertThat(input.findings()).contains(value + " is taken, from bootstrap.properties");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"UTF-8", "UTF-16LE"})
+    void aByteOrderMarkInPropertiesIsReported(Charset charset) throws Exception {
+        input.write(SERVER + "bootstrap.properties", "\ufeffmq.host=prod".getBytes(charset));
+
+        assertThat(migrate("<variable name='mq.host' defaultValue='dev'/>", "hostName='${mq.host}'"))
+                .containsPattern("bootstrap.properties:1: .*byte order mark").contains("MQ_HOST=dev");
     }
 
     @Test

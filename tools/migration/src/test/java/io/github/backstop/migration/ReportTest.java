@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The report begins with the verdicts, and has each step once. */
 class ReportTest {
@@ -99,6 +100,18 @@ class ReportTest {
 
         assertThat(cell.run(cell.profile, "--ear", ear.toString()).exit()).isEqualTo(1);
         assertThat(cell.written("report.txt")).contains("cannot start");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"UTF-8", "UTF-16", "UTF-16LE", "IBM037"})
+    void xmlIsSearchedInTheEncodingThatItDeclares(String encoding) throws Exception {
+        String declaration = "<?xml version='1.0' encoding='" + encoding + "'?>";
+        migrate("a.war", "WEB-INF/classes/" + TestInput.entry(Orders.class), TestInput.javax(Orders.class),
+                "WEB-INF/standalone.xml", (declaration + SERVER).getBytes(encoding),
+                "WEB-INF/context.xml", (declaration + "<bean class='com.ibm.websphere.cache.DistributedMap'/>")
+                        .getBytes(encoding));
+
+        assertThat(input.findings()).contains("defines messaging resources", "com.ibm.websphere.cache");
     }
 
     @Test

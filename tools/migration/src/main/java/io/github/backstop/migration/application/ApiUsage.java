@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.migration.application;
 
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -83,7 +82,7 @@ public final class ApiUsage {
     }
 
     public void add(Path shown, String entry, byte[] bytes) {
-        String text = new String(bytes, StandardCharsets.ISO_8859_1);
+        String text = FileText.of(entry, bytes);
         boolean code = entry.endsWith(".class");
         if (code) {
             String name = entry.replaceAll("^WEB-INF/classes/|\\.class$", "").replace('/', '.');

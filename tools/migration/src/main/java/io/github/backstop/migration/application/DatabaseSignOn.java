@@ -3,7 +3,6 @@ package io.github.backstop.migration.application;
 
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,7 +29,7 @@ final class DatabaseSignOn {
 
     /** Notes how a class or a configuration file gets its connections. */
     void add(String entry, byte[] bytes) {
-        String text = new String(bytes, StandardCharsets.ISO_8859_1);
+        String text = FileText.of(entry, bytes);
         withUser |= CONFIGURED_USER.matcher(text).find();
         if (entry.endsWith(".class") && text.contains("javax/sql/DataSource")) {
             try {

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.migration.application;
 
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
@@ -33,7 +32,7 @@ final class FactoryLookups {
         if (BACKSTOP.matcher(entry).matches()) {
             return;
         }
-        String all = new String(bytes, StandardCharsets.ISO_8859_1);
+        String all = FileText.of(entry, bytes);
         boolean code = entry.endsWith(".class");
         String text = code ? all : ApiUsage.withoutComments(all);
         if (text.contains("jms") && (code ? USE : SPRING_BEAN).matcher(text).find()) {

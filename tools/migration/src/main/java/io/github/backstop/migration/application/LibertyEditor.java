@@ -99,7 +99,8 @@ public final class LibertyEditor implements ConfigEditor {
             Map<Path, TextEdit> edits = new LinkedHashMap<>();
             Map<Path, EditableElement> roots = new HashMap<>();
             for (ConfigFile file : files) {
-                edits.put(file.path(), new TextEdit(file.bytes().get()));
+                byte[] bytes = file.bytes().get();
+                edits.put(file.path(), new TextEdit(bytes, FileText.xmlCharset(bytes)));
                 roots.put(file.path(), EditableElement.parse(edits.get(file.path())));
                 roots.get(file.path()).children.forEach(element -> element(new Located(file, element)));
             }

@@ -4,7 +4,6 @@ package io.github.backstop.migration.application;
 import java.io.ByteArrayInputStream;
 import java.io.DataInputStream;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -48,7 +47,7 @@ public final class NamedStrings {
         if (entry.endsWith(".class")) {
             constants(bytes).forEach(text -> add(file, text));
         } else if (!SERVER_DESCRIPTOR.matcher(entry).matches()) {
-            String text = ApiUsage.withoutComments(new String(bytes, StandardCharsets.ISO_8859_1));
+            String text = ApiUsage.withoutComments(FileText.of(entry, bytes));
             WORD.matcher(REFERENCE_NAME.matcher(text).replaceAll(" ")).results().forEach(word -> {
                 add(file, word.group());
                 if (entry.endsWith(".properties")) { // a colon may end the key

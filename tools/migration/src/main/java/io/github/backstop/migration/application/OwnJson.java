@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.migration.application;
 
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -35,7 +34,7 @@ public final class OwnJson {
 
     void add(String prefix, String entry, byte[] bytes) {
         if (DESCRIPTOR.matcher(entry).matches() && OWN_CLASSES_FIRST.matcher(
-                ApiUsage.withoutComments(new String(bytes, StandardCharsets.UTF_8))).find()) {
+                ApiUsage.withoutComments(FileText.of(entry, bytes))).find()) {
             preferOwnClasses.add(prefix);
         }
     }

@@ -4,6 +4,7 @@ package io.github.backstop.migration.application;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -19,11 +20,9 @@ final class TextEdit {
     private final String newline;
     private final List<Replacement> replacements = new ArrayList<>();
 
-    TextEdit(byte[] bytes) {
-        int first = bytes.length < 2 ? 1 : bytes[0] & 0xFF;
-        int second = bytes.length < 2 ? 1 : bytes[1] & 0xFF;
-        charset = first == 0xFF || second == 0 ? StandardCharsets.UTF_16LE
-                : first == 0xFE || first == 0 ? StandardCharsets.UTF_16BE : StandardCharsets.ISO_8859_1;
+    TextEdit(byte[] bytes, Charset encoding) {
+        // One character for each byte keeps even those that the encoding would not write back as they were.
+        charset = Arrays.equals("<".getBytes(encoding), new byte[] {'<'}) ? StandardCharsets.ISO_8859_1 : encoding;
         text = new String(bytes, charset);
         newline = text.contains("\r\n") ? "\r\n" : text.contains("\r") && !text.contains("\n") ? "\r" : "\n";
     }

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.migration.application;
 
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -64,7 +63,7 @@ public final class UnreadFiles {
 
     /** Takes a file that is not one of a module's known descriptors. */
     public void add(Path file, String entry, byte[] bytes) {
-        String text = text(bytes);
+        String text = text(entry, bytes);
         if (!entry.equals("META-INF/application.xml")) { // DefinedResources reads that one
             addDefinitions(file, bytes);
         }
@@ -99,7 +98,7 @@ public final class UnreadFiles {
 
     /** An alt-dd can have any name, and can come before the application.xml that names it. */
     void addPossibleAlternative(String entry, byte[] bytes) {
-        if (!MESSAGING.matcher(text(bytes)).find()) {
+        if (!MESSAGING.matcher(text(entry, bytes)).find()) {
             withoutMessaging.add(entry);
         }
     }
@@ -120,7 +119,7 @@ public final class UnreadFiles {
 
     /** Takes a file whose definitions of resources are not read. */
     void addDefinitions(Path file, byte[] bytes) {
-        if (RESOURCE.matcher(text(bytes)).find()) {
+        if (RESOURCE.matcher(text(file.toString(), bytes)).find()) {
             changes.add(definitions(file));
         }
     }
@@ -130,8 +129,8 @@ public final class UnreadFiles {
                 + "give their settings to Backstop's resources, and remove them here").whenCalled();
     }
 
-    private static String text(byte[] bytes) {
-        return ApiUsage.withoutComments(new String(bytes, StandardCharsets.UTF_8));
+    private static String text(String name, byte[] bytes) {
+        return ApiUsage.withoutComments(FileText.of(name, bytes));
     }
 
     /** Returns a change for each file that names any of these message-driven beans. */

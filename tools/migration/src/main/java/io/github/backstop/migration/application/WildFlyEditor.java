@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.migration.application;
 
+import io.github.backstop.formats.text.ByteOrderMark;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -65,7 +66,7 @@ public final class WildFlyEditor implements ConfigEditor {
         List<Origin.Note> notes = new ArrayList<>();
         Map<Path, byte[]> changed = new HashMap<>();
         files.forEach((path, bytes) -> {
-            TextEdit edit = new TextEdit(bytes);
+            TextEdit edit = new TextEdit(bytes, script ? ByteOrderMark.orUtf8(bytes) : FileText.xmlCharset(bytes));
             IBM_CLASS.matcher(edit.text).results().forEach(found -> edit.replace(found.start(), found.end(),
                     "io.github.backstop.ra." + (found.group(1) == null ? "Backstop" + found.group(2)
                             : "outbound.Backstop" + found.group(1))));

@@ -4,12 +4,12 @@ package io.github.backstop.migration.cell;
 import io.github.backstop.migration.application.ApiUsage;
 import io.github.backstop.migration.application.ArchiveContents;
 import io.github.backstop.migration.application.ClassFile;
+import io.github.backstop.migration.application.FileText;
 import io.github.backstop.migration.application.Origin;
 import io.github.backstop.migration.application.UnreadFiles;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -140,7 +140,7 @@ final class ArchiveReader {
         if (unread) {
             contents.unread().add(file, name, bytes);
         } else if (isDescriptor) {
-            BEAN_CLASS.matcher(new String(bytes, StandardCharsets.ISO_8859_1)).results()
+            BEAN_CLASS.matcher(FileText.of(name, bytes)).results()
                     .forEach(found -> beanClass(module, found.group(1).replace('.', '/')));
             files(depth == 0 ? descriptor.group(1) : module, archive).descriptors
                     .put(descriptor.group(2), new Descriptor(file, bytes));

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.migration.cell;
 
+import io.github.backstop.migration.application.FileText;
 import io.github.backstop.migration.application.Origin;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -74,10 +74,10 @@ final class Inputs {
         }
     }
 
-    /** Without the zeros of UTF-16, the ASCII of any usual encoding can be recognised. */
+    /** Serves only to tell the kinds of input apart. Each kind's reader decodes the file anew. */
     private static String start(Path file) throws UnreadableCellException {
         try (InputStream in = Files.newInputStream(file)) {
-            return new String(in.readNBytes(SNIFFED_BYTES), StandardCharsets.ISO_8859_1).replace("\0", "");
+            return FileText.of(file.toString(), in.readNBytes(SNIFFED_BYTES));
         } catch (IOException e) {
             throw new UnreadableCellException(file + ": cannot be read: " + e);
         }

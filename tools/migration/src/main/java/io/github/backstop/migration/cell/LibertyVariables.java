@@ -1,12 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.migration.cell;
 
+import io.github.backstop.formats.text.ByteOrderMark;
 import io.github.backstop.formats.text.TextFormat;
 import io.github.backstop.formats.text.TextReader;
 import io.github.backstop.migration.application.EnvironmentVariable;
 import io.github.backstop.migration.application.Origin;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.io.StringReader;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -31,8 +32,9 @@ import java.util.stream.Stream;
  * @see <a href="https://openliberty.io/docs/latest/reference/config/server-configuration-overview.html">Overview</a>
  */
 final class LibertyVariables {
-    private static final TextFormat TEXT = new TextFormat("a text file of Liberty", TextFormat.MIB, 65_536, "#!",
+    private static final TextFormat TEXT = new TextFormat("a text file of Liberty", TextFormat.MIB, 65_536, "#",
             false);
+    private static final TextFormat VALUE = new TextFormat("a variable of Liberty", TextFormat.MIB, 65_536, "", false);
     private static final Pattern DIRECTORY =
             Pattern.compile("(wlp|server|shared|usr)\\.[a-z.]*dir|wlp\\.server\\.name");
     private static final int DEEPEST = 10;
@@ -77,7 +79,7 @@ final class LibertyVariables {
     private void variable(String name, Path file) throws UnreadableCellException {
         total.add(file);
         try {
-            put(files, name, TextReader.readString(file, TEXT).strip(), file);
+            put(files, name, TextReader.readString(file, VALUE).strip(), file);
         } catch (IOException e) {
             note(file, "has a variable that is not read: " + e.getMessage());
         }
@@ -154,10 +156,18 @@ final class LibertyVariables {
                 .replace("${shared.resource.dir}", directory + "/../../shared/resources/");
     }
 
+    /** Reads the bytes as Liberty does: as ISO 8859-1 with escapes. */
     private Map<String, String> load(Path file) throws UnreadableCellException {
+        total.add(file);
         Properties loaded = new Properties();
         try {
-            loaded.load(new StringReader(read(file)));
+            Limits.checkSize(directory.relativize(file), Files.size(file), TEXT.maxBytes());
+            byte[] bytes = Files.readAllBytes(file);
+            if (ByteOrderMark.charset(bytes).isPresent()) {
+                note(file, "has a properties file with a byte order mark, which makes Liberty and this command misread "
+                        + "it; save it as ISO 8859-1");
+            }
+            loaded.load(new ByteArrayInputStream(bytes));
         } catch (IOException | IllegalArgumentException e) {
             throw new UnreadableCellException(directory.relativize(file) + ": cannot be read: " + e.getMessage());
         }
