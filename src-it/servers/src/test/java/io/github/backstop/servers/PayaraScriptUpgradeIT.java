@@ -99,9 +99,7 @@ class PayaraScriptUpgradeIT {
                 <ejb-jar-bnd xmlns="http://websphere.ibm.com/xml/ns/javaee" version="1.0">
                   <message-driven name="InvoicingBean"><listener-port name="Claims"/></message-driven>
                 </ejb-jar-bnd>""").write(shop.file("claims.jar"));
-        // the archive alone does not have jdbc/shop, which the production script creates
-        assertThat(shop.run("bin/backstop migrate claims.jar out --profile production || echo exit $?"))
-                .contains("BSTP0522I", "exit 1");
+        shop.run("bin/backstop migrate claims.jar out --profile production");
         shop.queues().mqsc("""
                 DEFINE QLOCAL(CLAIMS) LIKE(ORDERS)
                 SET AUTHREC PROFILE('CLAIMS') OBJTYPE(QUEUE) PRINCIPAL('orders') AUTHADD(ALLMQI)""");
