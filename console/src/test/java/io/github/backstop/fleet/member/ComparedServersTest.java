@@ -46,15 +46,6 @@ class ComparedServersTest {
         String getQueue();
     }
 
-    /** The check of a port up to 0.10.0. */
-    public interface WholeCheckMXBean {
-        String[][] check();
-
-        String[] channelUse();
-
-        String[] nodeId();
-    }
-
     @BeforeEach
     void startBoth() {
         one = TestServer.start("one", POSTGRES, directory);
@@ -88,8 +79,9 @@ class ComparedServersTest {
         register(one, CHECK, CheckMXBean.class, Map.of("AdapterId", "1", "checkPort", new String[0][],
                 "checkServer", new ServerReport(Optional.of(new NodeId("shop", "fix one")), List.of()).toRows(),
                 "channelUse", new String[0]));
-        register(two, CHECK, WholeCheckMXBean.class, Map.of("check", new String[0][], "channelUse", new String[0],
-                "nodeId", new NodeId("shop", "fix two").toRow()));
+        register(two, CHECK, CheckMXBean.class, Map.of("AdapterId", "2", "checkPort", new String[0][],
+                "checkServer", new ServerReport(Optional.of(new NodeId("shop", "fix two")), List.of()).toRows(),
+                "channelUse", new String[0]));
         deploy(one, "900", "1");
         deploy(two, "60", "5");
         await().until(() -> one.fleet.servers(PORT).size() == 2);

@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
 
 /** Reads the texts of an entry. They are masked again, because the entry may be older than a rule. */
 final class StoredText {
-    /** The last line of a trace. It has no column, so that consoles of earlier releases can share the database. */
+    /** The last line of a trace. It has no column of its own. */
     private static final Pattern TRACE_ID = Pattern.compile("(?:^|\n)Trace id: ([0-9a-f]{32})\\z");
 
     private StoredText() {

@@ -47,7 +47,7 @@ public record PortErasure(boolean known, List<String> leftOut) {
                 known |= answer.getValue().get();
             } catch (NoSuchPortException undeployed) {
                 // Its memory has gone with it.
-            } catch (TimeoutException | PortRefusedException silentOrOlder) {
+            } catch (TimeoutException | PortRefusedException silentOrRefusing) {
                 leftOut.add(answer.getKey());
             }
         }

@@ -8,8 +8,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * What has been reported of a trouble. Releases up to 0.9.0 store neither actions nor witnesses, and erase both when
- * they report it again.
+ * What has been reported of a trouble. A row from before 0.10.0 has neither actions nor witnesses.
  *
  * @param mayRepeat whether its last report is older than {@link #REPEATED}
  * @param actions   the codes of all that were sent, the latest first

@@ -33,7 +33,7 @@ record JournalRecord(List<String> fields, int rows, boolean bulk) {
     static JournalRecord failure(String port, FailureSource source, String bean, FailedDelivery failure,
             String traceParent, String thread) {
         Matcher context = TRACE_PARENT.matcher(traceParent.strip());
-        // As a line of the trace, the id also reaches the consoles and databases of earlier releases.
+        // As a line of the trace, the id needs no column in the journal.
         String traceId = context.matches() ? "\nTrace id: " + context.group(1) : "";
         ExceptionChain chain = failure.cause().shownFor(port).chain();
         String root = chain.root().map(ExceptionChain.Link::exceptionClass).orElse("");

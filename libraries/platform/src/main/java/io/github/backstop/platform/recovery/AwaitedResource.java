@@ -4,7 +4,7 @@ package io.github.backstop.platform.recovery;
 /**
  * What the server's recovery needs in order to go on: after a crash, usually a database or queue manager.
  *
- * @param name   such as {@code database shop}; released alerts and consoles put it after {@link #WAITING}
+ * @param name   such as {@code database shop}; stored alerts have it after {@link #WAITING}
  * @param reason why the latest attempt failed; it may quote an exception
  * @param remedy how to end the wait
  */
