@@ -39,7 +39,8 @@ class LibertyVariablesTest {
         "jvm.options | -Dmq.host=prod | MQ_HOST", "configDropins/overrides/jvm.options | -Dmq.host=prod | MQ_HOST",
         "variables/mq.host | prod | MQ_HOST", "variables/mq.properties | mq.host=prod | MQ_HOST",
         "server.env | MQ_HOST=prod | MQ_HOST", "server.env | mq_host=prod | mq_host",
-        "../../shared/server.env | MQ_HOST=prod | MQ_HOST", "stage.properties | mq.host=prod | MQ_HOST"})
+        "../../shared/server.env | MQ_HOST=prod | MQ_HOST", "stage.properties | mq.host=prod | MQ_HOST",
+        "stage.properties | mq.host=\"prod\" | MQ_HOST"})
     void aValueFromElsewhereWinsOverTheDefaultAndIsReported(String file, String text, String name) throws Exception {
         input.write(SERVER + "bootstrap.properties", "bootstrap.include=stage.properties");
         input.write(SERVER + "stage.properties", "");

@@ -113,7 +113,7 @@ public final class ApiUsage {
     }
 
     static String withoutComments(String text) {
-        return COMMENT.matcher(text.replace("\0", "")).replaceAll(""); // UTF-16 has a zero beside each letter
+        return COMMENT.matcher(text).replaceAll("");
     }
 
     private static List<String> impliedApis(String entry, String text) {

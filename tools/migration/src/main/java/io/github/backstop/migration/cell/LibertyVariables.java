@@ -112,7 +112,9 @@ final class LibertyVariables {
 
     /** The including file wins. */
     private void bootstrap(Path file, int depth) throws UnreadableCellException {
-        Map<String, String> own = Files.isRegularFile(file) ? load(file) : Map.of();
+        Map<String, String> own = new HashMap<>(Files.isRegularFile(file) ? load(file) : Map.of());
+        // Liberty removes double quotes around a value here.
+        own.replaceAll((name, value) -> value.replaceFirst("(?s)^\\s*\"(.*)\"\\s*$", "$1"));
         String include = own.getOrDefault("bootstrap.include", "");
         if (!include.isEmpty()) {
             Optional<Path> other = path(file.getParent(), include.replaceFirst("^file:", ""))
