@@ -114,7 +114,8 @@ class ConfirmationIT {
 
         browser.back();
 
-        browser.awaitText(ROWS + ":first-child", "LP.PARCELS");
+        // The missing ports of earlier tests may be above both.
+        browser.awaitCount("tr[data-port='LP.PARCELS'] ~ tr[data-port='LP.CRATES']", 1);
         assertThat(browser.texts(ROWS + ":has(:checked) th")).isEmpty();
     }
 
