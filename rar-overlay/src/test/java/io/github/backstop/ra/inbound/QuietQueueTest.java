@@ -63,10 +63,11 @@ class QuietQueueTest {
             });
         }
 
-        await().untilAsserted(() -> {
+        await().until(() -> {
             site.time().skip(Duration.ofSeconds(1));
-            assertThat(ports).extracting(ListenerPortMXBean::getCondition).containsOnly("FAILING");
+            return ports.stream().noneMatch(port -> port.getCondition().equals("STARTED"));
         });
+        assertThat(ports).extracting(ListenerPortMXBean::getCondition).containsOnly("FAILING");
         site.time().stop(); // so the order cannot wait for a timer
         site.send("next");
         await().until(() -> service.processed.contains("next"));
