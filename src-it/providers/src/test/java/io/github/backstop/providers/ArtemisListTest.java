@@ -12,7 +12,11 @@ import jakarta.jms.MessageProducer;
 import jakarta.jms.Session;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.locks.LockSupport;
+import org.apache.activemq.artemis.core.protocol.core.impl.PacketImpl;
+import org.apache.activemq.artemis.jms.client.ActiveMQConnectionFactory;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -61,6 +65,21 @@ class ArtemisListTest extends ArtemisSite {
 
         assertThat(search("ORDERS", "order-999;")).hasSize(1);
         assertThat(broker.browsers).hasValue(1);
+    }
+
+    /** Artemis's browser reports the end if the client's own thread has not yet asked for more, as on a busy host. */
+    @Test
+    void aListIsCompleteAlthoughTheClientReturnsItsCreditsLate() throws Exception {
+        fill(100, 20_000);
+        ((ActiveMQConnectionFactory) broker.factory()).getServerLocator().addOutgoingInterceptor((packet, line) -> {
+            if (packet.getType() == PacketImpl.SESS_FLOWTOKEN) {
+                LockSupport.parkNanos(Duration.ofMillis(300).toNanos());
+            }
+            return true;
+        });
+
+        assertThat(deployStopped("ORDERS", FAILS).browseMessages("BACKOUT", 1000)).hasSize(100);
+        assertThat(search("ORDERS", "order-99;")).hasSize(1);
     }
 
     @Test
