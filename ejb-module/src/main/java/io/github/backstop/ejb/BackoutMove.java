@@ -4,6 +4,7 @@ package io.github.backstop.ejb;
 import io.github.backstop.port.verdict.Places;
 import io.github.backstop.port.verdict.Step;
 import io.github.backstop.requeue.jms.AnsweredSend;
+import io.github.backstop.requeue.jms.DestinationName;
 import io.github.backstop.requeue.jms.LimitedFactory;
 import io.github.backstop.requeue.jms.MessageCopy;
 import io.github.backstop.requeue.jms.QueueMove;
@@ -79,8 +80,7 @@ final class BackoutMove {
     }
 
     static String queueOf(Message message) throws JMSException {
-        return message.getJMSDestination() instanceof Queue queue ? queue.getQueueName()
-                : String.valueOf(message.getJMSDestination());
+        return DestinationName.of(message.getJMSDestination());
     }
 
     private void moved(BackoutGuard.Delivery delivery, Step.Commit where) {

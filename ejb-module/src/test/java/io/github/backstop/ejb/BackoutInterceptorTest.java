@@ -8,12 +8,16 @@ import io.github.backstop.common.property.InvalidPropertyException;
 import io.github.backstop.port.journal.JournalQueue;
 import io.github.backstop.requeue.jms.FakeProvider;
 import jakarta.jms.DeliveryMode;
+import jakarta.jms.Destination;
 import jakarta.jms.Message;
 import jakarta.jms.MessageListener;
+import jakarta.jms.Queue;
 import jakarta.jms.TextMessage;
+import jakarta.jms.Topic;
 import jakarta.transaction.Status;
 import java.lang.management.ManagementFactory;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
@@ -75,6 +79,21 @@ class BackoutInterceptorTest {
                 .containsEntry("backstop_failures", 2).containsEntry("backstop_reason", 2362)
                 .containsEntry("backstop_messageId", id).containsEntry("backstop_message", "no stock")
                 .containsEntry("backstop_bean", Guarded.class.getName()));
+    }
+
+    /** A message of a sender without JMS has no destination, and OpenMQ's describe themselves in six lines. */
+    @Test
+    void theCopyNamesOnlyTheQueueOrTopicThatTheMessageWasSentTo() throws Exception {
+        Queue orders = () -> "ORDERS";
+        Topic prices = () -> "prices";
+        Topic ofIbm = () -> "topic://news";
+        deliver(new Guarded(), message(3, Map.of()), true);
+        for (Destination destination : List.of(orders, prices, ofIbm)) {
+            deliver(new Guarded(), message(3, Map.of("JMSDestination", destination)), true);
+        }
+
+        assertThat(context.provider.sent).map(sent -> sent.get("backstop_queue"))
+                .containsExactly("", "ORDERS", "topic://prices", "topic://news");
     }
 
     /** IBM's client refuses to send a property that has one, and the message would never be moved. */

@@ -7,6 +7,7 @@ import io.github.backstop.platform.ProviderNames;
 import io.github.backstop.port.failure.DeliveryLedger;
 import io.github.backstop.port.message.MessageContent;
 import io.github.backstop.port.message.QueuedMessage;
+import io.github.backstop.requeue.jms.DestinationName;
 import io.github.backstop.requeue.jms.JmsTraits;
 import io.github.backstop.requeue.jms.Origin;
 import jakarta.jms.BytesMessage;
@@ -97,7 +98,7 @@ record JmsFacts(DeliveryLedger ledger) {
         headers.put("JMSMessageID", text(message.getJMSMessageID()));
         headers.put("JMSTimestamp", putTime(message));
         headers.put("JMSCorrelationID", correlationId(message));
-        headers.put("JMSReplyTo", text(message.getJMSReplyTo()));
+        headers.put("JMSReplyTo", DestinationName.of(message.getJMSReplyTo()));
         headers.put("JMSType", text(message.getJMSType()));
         headers.put("JMSPriority", String.valueOf(message.getJMSPriority()));
         headers.put("JMSExpiration", message.getJMSExpiration() == 0 ? "never"

@@ -19,8 +19,8 @@ record WrappedRow(ScannedRow row) {
             + "|JMSX(DeliveryCount|GroupSeq|GroupFirstForConsumer|UserID|AppID|RcvTimestamp|State|\\w+TXID)"
             + "|backstop_(?!original_AMQ_(DUPL_ID|LVQ_NAME)$).*|_+AMQ_(?!(DUPL_ID|LVQ_NAME)$).*|NATIVE_MESSAGE_ID"
             + "|scheduledJobId|originalExpiration|dlqDeliveryFailureCause");
-    /** What a provider's client writes around the name of a destination. */
-    private static final Pattern AROUND_NAME = Pattern.compile("^[\\w-]+:///?|^\\w+\\[|]$");
+    /** The start of a destination's URI. */
+    private static final Pattern SCHEME = Pattern.compile("^[\\w-]+:///?");
 
     /** Returns what the port has to look for in each body. */
     static List<String> textsInBody(ContentFilter filter) {
@@ -79,7 +79,7 @@ record WrappedRow(ScannedRow row) {
         if (NOT_THE_SENDERS.matcher(name).matches()) {
             return false;
         }
-        String value = name.equals("JMSReplyTo") ? AROUND_NAME.matcher(header(name)).replaceAll("") : header(name);
+        String value = name.equals("JMSReplyTo") ? SCHEME.matcher(header(name)).replaceAll("") : header(name);
         return IdSearch.isId(value) ? IdSearch.matchesReference(value, text) : ScannedRow.contains(value, text);
     }
 
