@@ -10,6 +10,7 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandler;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -77,8 +78,12 @@ final class ConsoleUser {
     }
 
     HttpResponse<String> get(String path, String... headers) throws Exception {
+        return get(path, BodyHandlers.ofString(), headers);
+    }
+
+    <T> HttpResponse<T> get(String path, BodyHandler<T> body, String... headers) throws Exception {
         HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(ROOT + path));
-        return http.send((headers.length == 0 ? request : request.headers(headers)).build(), BodyHandlers.ofString());
+        return http.send((headers.length == 0 ? request : request.headers(headers)).build(), body);
     }
 
     HttpResponse<String> post(String path, String... headers) throws Exception {

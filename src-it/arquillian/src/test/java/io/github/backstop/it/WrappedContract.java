@@ -59,9 +59,13 @@ abstract class WrappedContract extends InterceptorContract {
             more.add(moving(subscriber, 3).withoutTransaction().onTopic("FAN").durable()
                     .with("backoutRequeueQueue", "FAN.BOQ"));
         }
-        WrappedSite site = WrappedSite.install(provider, more, PlainApplication.beans(provider));
+        WrappedSite site = WrappedSite.install(provider, more, plainBeans(provider));
         jms = site.broker();
         return site;
+    }
+
+    List<PlainBean> plainBeans(Provider provider) {
+        return PlainApplication.beans(provider);
     }
 
     @Override
