@@ -11,6 +11,7 @@ import com.ibm.mq.constants.CMQC;
 import io.github.backstop.connector.MqConnector;
 import io.github.backstop.connector.TlsQueueManager;
 import io.github.backstop.port.check.Finding;
+import io.github.backstop.port.check.ServerReport;
 import io.github.backstop.port.management.ListenerPortMXBean;
 import io.github.backstop.port.status.Fault;
 import io.github.backstop.port.status.StatusDetails;
@@ -31,7 +32,6 @@ import java.security.KeyStore;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.stream.Stream;
 import javax.management.JMException;
 import javax.management.JMX;
 import javax.management.ObjectName;
@@ -141,8 +141,9 @@ class ClientCertificateTest {
     }
 
     private static List<Finding> findings() throws JMException {
-        return Stream.of(JMX.newMXBeanProxy(ManagementFactory.getPlatformMBeanServer(),
-                        new ObjectName("io.github.backstop:type=Check,name=\"tls\""), CheckMXBean.class).checkPort())
-                .map(Finding::ofRow).filter(found -> found.subject().startsWith("queue manager")).toList();
+        CheckMXBean check = JMX.newMXBeanProxy(ManagementFactory.getPlatformMBeanServer(),
+                new ObjectName("io.github.backstop:type=Check,name=\"tls\""), CheckMXBean.class);
+        return ServerReport.ofRows(check.checkServer(new String[] {"tls"})).findings().stream()
+                .filter(found -> found.subject().startsWith("queue manager")).toList();
     }
 }
