@@ -37,6 +37,9 @@ check_setting() {
   # The dot keeps a final line break from being dropped.
   text=$(setting "$1" && echo .)
   [ "$(printf %s "$text" | tr -d '\r\n')" = "$text" ] || fail "$1 has a line break"
+  # A pattern, because small images lack iconv.
+  utf8=$(printf '([\001-\177]|([\302-\337]|[\340-\357][\200-\277]|[\360-\364][\200-\277]{2})[\200-\277])*')
+  printf '%s\n' "$text" | LC_ALL=C grep -qxE "$utf8" || fail "$1 is not UTF-8; save $settings as UTF-8"
   case $text in
     *'${'*) fail "$1 contains \${, which the server would take for a variable" ;;
   esac

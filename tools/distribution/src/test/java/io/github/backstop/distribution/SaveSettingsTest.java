@@ -4,6 +4,7 @@ package io.github.backstop.distribution;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -108,6 +109,16 @@ class SaveSettingsTest {
 
         assertThat(file).hasContent(before);
         assertThat(home.toFile().list()).containsOnly("setup", "server.env");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"windows-1252", "UTF-16LE"})
+    void aValueThatIsNotUtf8IsRefused(Charset charset) throws Exception {
+        Files.writeString(home.resolve(SETTINGS), "export MQ_PASSWORD='secret-grün'\n", charset);
+
+        assertThat(run(1, SAVE + "server.env")).contains("UTF-8").doesNotContain("secret");
+
+        assertThat(home.resolve("server.env")).doesNotExist();
     }
 
     @ParameterizedTest
