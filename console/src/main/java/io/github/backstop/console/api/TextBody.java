@@ -5,6 +5,7 @@ import io.github.backstop.console.text.InvalidRequestException;
 import io.github.backstop.console.text.Wording;
 import io.github.backstop.fleet.ports.PortRefusedException;
 import io.github.backstop.fleet.queues.MessageContent;
+import io.github.backstop.formats.text.ByteOrderMark;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
@@ -15,7 +16,6 @@ import java.util.function.IntFunction;
 /** Converts between a message's stored bytes and the text that an operator downloads and uploads. */
 final class TextBody {
     private static final String MARK = "\ufeff";
-    private static final int LONGEST_MARK = 4;
 
     /** Says how to send a body without a conversion. */
     static final Wording AS_BYTES = new Wording("as application/octet-stream", "with --binary", "by ticking the box");
@@ -44,7 +44,7 @@ final class TextBody {
      * @param convert whether the operator has seen the body as text even if its sender did not declare it so
      */
     static byte[] toStored(String uploaded, IntFunction<MessageContent> message, boolean convert) {
-        MessageContent original = message.apply(uploaded.startsWith(MARK) ? LONGEST_MARK : 0);
+        MessageContent original = message.apply(uploaded.startsWith(MARK) ? ByteOrderMark.LONGEST : 0);
         String text = uploaded.startsWith(MARK) && !hasMark(original) ? uploaded.substring(MARK.length()) : uploaded;
         if (text.isEmpty()) {
             throw new IllegalArgumentException("The new body must not be empty.");

@@ -2,11 +2,11 @@
 package io.github.backstop.connector;
 
 import com.ibm.mq.constants.CMQC;
+import io.github.backstop.formats.text.ByteOrderMark;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URL;
 import java.net.URLConnection;
-import java.util.HexFormat;
 
 /** Says what is wrong with a channel table that IBM's client has refused, and what to change. */
 final class TableFault {
@@ -43,7 +43,7 @@ final class TableFault {
             connection.setConnectTimeout(FETCH_TIMEOUT_MILLIS);
             connection.setReadTimeout(FETCH_TIMEOUT_MILLIS);
             try (InputStream in = connection.getInputStream()) {
-                return HexFormat.of().formatHex(in.readNBytes(3)).matches("efbbbf|feff.*|fffe.*");
+                return ByteOrderMark.charset(in.readNBytes(ByteOrderMark.LONGEST)).isPresent();
             }
         } catch (IOException goneSince) {
             return false;

@@ -10,8 +10,9 @@ import java.util.stream.Stream;
 /** The mark with which a file names its own encoding. */
 public final class ByteOrderMark {
 
+    /** In bytes. */
+    public static final int LONGEST = 4;
     static final char CHARACTER = '\ufeff';
-    static final int LONGEST = 4;
 
     private ByteOrderMark() { }
 
