@@ -59,8 +59,9 @@ record ServerCommands(ServerSetup setup) {
     String setTimeout(long seconds) {
         long inForce = setup.transactionTimeout().toSeconds();
         return switch (setup.server()) {
-            case PAYARA -> payaraSetting("timeout-in-seconds=") + (inForce > 0 ? String.valueOf(inForce)
-                    : seconds + (setup.member().isPresent() ? "; " + restart() : ", then restart the server"));
+            case PAYARA -> inForce > 0 ? payaraBootSetting("timeout-in-seconds=" + inForce, "")
+                    : payaraBootSetting("timeout-in-seconds=" + seconds,
+                            setup.member().isPresent() ? "; " + restart() : ", then restart the server");
             case WILDFLY -> profile() + "/subsystem=transactions:write-attribute(name=default-timeout, value="
                     + seconds + ")";
             default -> "<transaction totalTranLifetimeTimeout=\"" + seconds + "s\"/>";
@@ -79,15 +80,15 @@ record ServerCommands(ServerSetup setup) {
     String putInForce(RecoveryPool pool) {
         List<String> commands = new ArrayList<>();
         if (!pool.enabled()) {
-            commands.add("asadmin set " + word("resources.connector-resource." + pool.resource() + ".enabled=true"));
+            commands.add("set " + word("resources.connector-resource." + pool.resource() + ".enabled=true"));
         }
         if (pool.reference() == Reference.MISSING) {
             commands.add(createReference() + " " + word(pool.resource()));
         } else if (pool.reference() == Reference.DISABLED) {
-            commands.add("asadmin set " + word("servers.server." + setup.member().map(DomainMember::name)
+            commands.add("set " + word("servers.server." + setup.member().map(DomainMember::name)
                     .orElse("server") + ".resource-ref." + pool.resource() + ".enabled=true"));
         }
-        return String.join("; ", commands);
+        return setup.micro() ? postBootLines(commands) : asadmin(commands);
     }
 
     String createRecoveryPool(NeededPool needed) {
@@ -110,11 +111,19 @@ record ServerCommands(ServerSetup setup) {
         commands.add("create-connector-resource " + setup.member().map(member -> "--target " + word(member.owner())
                 + " ").orElse("") + "--poolname " + pool + " jms/" + pool);
         if (!setup.micro()) {
-            return "asadmin " + String.join("; asadmin ", commands);
+            return asadmin(commands);
         }
-        // Micro's file has no separator but the end of a line, and a reason or a log entry has only one line.
         return (variables.isEmpty() ? "" : "put the port's secrets into " + String.join(" and ", variables) + ", ")
-                + "restart it with two more lines in its --postbootcommandfile, after the adapter's deploy: the line `"
+                + postBootLines(commands);
+    }
+
+    private static String asadmin(List<String> commands) {
+        return "asadmin " + String.join("; asadmin ", commands);
+    }
+
+    /** Micro's file has no separator but the end of a line, and a reason or a log entry has only one line. */
+    private static String postBootLines(List<String> commands) {
+        return "restart it with more in its --postbootcommandfile, after the adapter's deploy: the line `"
                 + String.join("` and, below it, the line `", commands) + "`";
     }
 
@@ -138,7 +147,7 @@ record ServerCommands(ServerSetup setup) {
     }
 
     private String createReference() {
-        return "asadmin create-resource-ref --target " + word(setup.member().map(DomainMember::owner).orElse("server"));
+        return "create-resource-ref --target " + word(setup.member().map(DomainMember::owner).orElse("server"));
     }
 
     /** Returns how this server gets a node id that no other server has. */

@@ -91,6 +91,28 @@ class ServerFindingsTest {
                 "create-connector-resource --poolname recovery-QM1 jms/recovery-QM1");
     }
 
+    @ParameterizedTest
+    @CsvSource({"0, 120", "30, 30"})
+    void microGetsItsTimeoutBeforeItBoots(int inForce, int proposed) {
+        ServerSetup micro = new ServerSetup(Product.PAYARA, Duration.ofSeconds(inForce), Duration.ZERO, true, List.of(),
+                List.of(), "", Optional.empty(), false, List.of(), RecoveryLimit.NONE, true);
+
+        assertThat(ServerFindings.of(micro).get(0).remedy()).isEqualTo("restart it with this line in its "
+                + "--prebootcommandfile: set configs.config.server-config.transaction-service.timeout-in-seconds="
+                + proposed);
+    }
+
+    @Test
+    void microEnablesAPoolByLinesOfItsFile() {
+        RecoveryPool disabled = new RecoveryPool("QM1", "jms/mq", false, Reference.DISABLED);
+        ServerSetup micro = new ServerSetup(Product.PAYARA, LIMIT, LIMIT, true, List.of(disabled), List.of(), "",
+                Optional.empty(), false, List.of(), RecoveryLimit.NONE, true);
+
+        assertThat(pool(micro, "QM1").orElseThrow().remedy()).doesNotContain("asadmin").contains(
+                "--postbootcommandfile", "`set resources.connector-resource.jms/mq.enabled=true`",
+                "`set servers.server.server.resource-ref.jms/mq.enabled=true`");
+    }
+
     @Test
     void anAdapterInsideAnEarIsAnError() {
         assertThat(RecoveryGaps.adapterInEar("port A", "shop#backstop").severity()).isEqualTo(Finding.Severity.ERROR);
