@@ -86,6 +86,28 @@ class FleetWaitingTest extends FleetIncident {
     }
 
     @Test
+    void anErasureNamesAServerThatHasFallenSilentUntilItIsBack() throws Exception {
+        String id = retrying();
+        try (Fleet one = join(); TestServer two = server("two", MBeanServerFactory.newMBeanServer())) {
+            await().untilAsserted(() -> assertThat(two.send("GET /waiting-messages?port=LP.ORDERS"))
+                    .contains("sold out"));
+            POSTGRES.cut("one", true);
+            try {
+                await().until(() -> !one.view().problem().isEmpty());
+                POSTGRES.sql("update backstop_server set seen_at = now() - interval '1 minute' where name = 'one'");
+
+                assertThat(two.send("POST /erase-history?id=" + id)).startsWith("409").contains("the ports on one");
+            } finally {
+                POSTGRES.cut("one", false);
+            }
+
+            await().until(() -> two.fleet.view().answering() == 2 && !two.fleet.view().ports().isEmpty());
+            assertThat(two.send("POST /erase-history?id=" + id)).startsWith("200");
+            assertThat(new Ports(one.mbeans()).waiting("LP.ORDERS").first()).asString().doesNotContain("sold out");
+        }
+    }
+
+    @Test
     void theOverviewNamesTheCauseOfTheServerWithTheMostFailingMessages() throws Exception {
         try (TestServer few = failing("few", 2, "shop.Rare"); TestServer many = failing("many", 17, "shop.Frequent");
                 TestServer asked = failing("asked", 1, "shop.Single")) {

@@ -30,6 +30,7 @@ public record PortErasure(boolean known, List<String> leftOut) {
         if (!view.problem().isEmpty()) {
             leftOut.add("the ports of other servers");
         }
+        FleetServer.gone(view.servers()).forEach(silent -> leftOut.add("the ports on " + silent.name()));
         PortSurvey survey = fleet.survey();
         Map<String, Answer<Boolean>> answers = new LinkedHashMap<>();
         fleet.servers(view.ports().stream().map(FleetPort::name).toList(), own).forEach((port, servers) -> {
