@@ -98,7 +98,9 @@ class BrokenPortTest extends Incident {
         assertThat(Scrapes.of(new Ports(MBEANS), console.fleet)).contains("backstop_fleet_port_servers{port=\""
                 + "LP.REFUNDS\"} 0", "backstop_missing_port_waiting_messages{port=\"LP.REFUNDS\"} 200");
         assertThat(console.send("GET /fleet/ports") + console.send("GET /ports")).doesNotContain("LP.REFUNDS");
-        assertThat(console.notice("GET /ports")).contains("ports --fleet").endsWith(": LP.REFUNDS");
+        assertThat(Stream.of("GET /ports", "GET /fleet/ports").map(console::notice))
+                .allSatisfy(notice -> assertThat(notice).contains("ports --fleet").endsWith(": LP.REFUNDS"));
+        assertThat(console.notice("GET /fleet/ports?missing=true")).isNull();
         assertThat(console.send("GET /fleet/ports/LP.REFUNDS")).startsWith("404").contains("nobody has retired it");
         assertThat(Stream.of("GET /ports/LP.REFUNDS", "GET /ports/LP.REFUNDS/history", "POST /ports/LP.REFUNDS/start",
                 "POST /ports/LP.REFUNDS/stop-everywhere").map(console::send)).allSatisfy(answer ->
