@@ -5,6 +5,7 @@ import com.ibm.mq.jakarta.jms.MQDestination;
 import com.ibm.mq.jakarta.jms.MQTopic;
 import com.ibm.msg.client.jakarta.wmq.WMQConstants;
 import io.github.backstop.connector.MqDestinations;
+import io.github.backstop.port.verdict.PortMode;
 import io.github.backstop.ra.config.ActivationConfig;
 import io.github.backstop.ra.config.DestinationUri;
 import io.github.backstop.ra.config.SubscriptionSettings;
@@ -48,10 +49,11 @@ final class PortDestinations {
         return new PortQueue(config.destination(), withoutReadAhead(queue), origin);
     }
 
-    /** A host's listener gets the outcome that it would have without a port. */
+    /** Without retryFor, a host's listener gets the outcome that it would have without a port. */
     private static Optional<LastSubscription> lastSubscription(String port, ActivationConfig config,
             SubscriptionSettings subscription, MQTopic topic) {
-        if (!subscription.durable() || config.isHosted()) {
+        if (!subscription.durable()
+                || (config.isHosted() && !PortMode.requested(config.portSettings(Map.of())).isTimed())) {
             return Optional.empty();
         }
         return Optional.of(new LastSubscription(port, PortNames.directory(config), new LastSubscription.Wanted(

@@ -9,6 +9,7 @@ import com.ibm.mq.jakarta.jms.MQConnectionFactory;
 import com.ibm.msg.client.jakarta.wmq.WMQConstants;
 import io.github.backstop.common.property.InvalidPropertyException;
 import io.github.backstop.connector.TlsQueueManager;
+import io.github.backstop.port.management.ListenerPortMXBean;
 import io.github.backstop.qmgr.EmbeddedQueueManager;
 import io.github.backstop.ra.server.AdapterLog;
 import io.github.backstop.ra.server.Ports;
@@ -85,6 +86,28 @@ class PortHostTest {
         HostedPort port = host.create(factory, all, listener);
         port.start();
         return port;
+    }
+
+    @ParameterizedTest
+    @CsvSource({"retryFor, 60, STOPPED, delete 1 message", "description, none, STARTED, ''"})
+    void onlyWithRetryForDoesANewSelectorWaitForTheBacklog(String name, String value, String state, String reason)
+            throws JMSException {
+        host(Map.of());
+        Map<String, String> own = new HashMap<>(Map.of("destinationType", "jakarta.jms.Topic", "destination", "news",
+                "subscriptionDurability", "Durable", "subscriptionName", "audit", name, value));
+        start(own, this::obey);
+        Ports.awaitState("hosted", "STARTED");
+        host.close();
+        try (JMSContext context = factory.createContext()) {
+            context.createProducer().send(context.createTopic("news"), "waiting");
+        }
+
+        host(Map.of());
+        own.put("messageSelector", "JMSPriority = 4");
+        ListenerPortMXBean port = start(own, this::obey).management();
+
+        await().untilAsserted(() -> assertThat(port.getState() + " " + port.getReason()).startsWith(state)
+                .contains(reason));
     }
 
     /** Replies, and then does what the message says. */
