@@ -4,12 +4,15 @@ package io.github.backstop.ra.inbound;
 import com.ibm.mq.MQException;
 import io.github.backstop.port.config.PortSettings;
 import io.github.backstop.port.verdict.RetryPolicy;
+import io.github.backstop.ra.config.ConnectionSettings;
 import io.github.backstop.ra.mq.MqFailure;
 import io.github.backstop.ra.support.AdapterMessage;
 import io.github.backstop.ra.xa.RecoveryGuard;
+import jakarta.jms.JMSException;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.IntSupplier;
 import java.util.stream.IntStream;
 
 /**
@@ -31,12 +34,12 @@ final class UnitsOfWork {
     }
 
     /** Call it before the first delivery. Warns of settings that cannot take effect, and may refuse the start. */
-    void decide(boolean xa) {
+    void decide(boolean xa) throws JMSException {
         if (loop.type() instanceof TrialConsumer) {
             return;
         }
         if (!loop.factory.isLocal()) {
-            RecoveryGuard.SHARED.portStarts(loop.source().connections().settings(), this::thresholdOfRefusals);
+            guardRecovery();
         }
         String port = loop.source().port();
         int wanted = loop.wantedBatchSize();
@@ -52,12 +55,19 @@ final class UnitsOfWork {
         }
     }
 
-    /** A port that pauses puts a message back with a new count. A subscription's queue is not known yet. */
-    private int thresholdOfRefusals() {
+    private void guardRecovery() throws JMSException {
+        ConnectionSettings connection = loop.source().connections().settings();
+        IntSupplier lowest = loop.mode()::threshold;
         if (loop.mode().pauses()) {
-            return 0;
+            lowest = () -> 0; // such a port puts a message back with a new count
+        } else if (loop.source().destination() instanceof PortQueue) {
+            lowest = () -> threshold().orElse(0);
+        } else if (!loop.source().destination().isNonDurable() && RecoveryGuard.SHARED.mayRefuse(connection)) {
+            // only a subscriber learns the queue's name
+            PortQueue queue = ManagedQueue.subscribe(loop.source(), loop.connection());
+            lowest = () -> inquire(queue).orElseGet(loop.mode()::threshold);
         }
-        return loop.source().destination() instanceof PortQueue ? threshold().orElse(0) : loop.mode().threshold();
+        RecoveryGuard.SHARED.portStarts(connection, lowest);
     }
 
     private Optional<String> obstacle() {
@@ -83,17 +93,20 @@ final class UnitsOfWork {
     /** Returns the lower of the port's and the queue's threshold; 0 for never, empty if the queue cannot be asked. */
     synchronized OptionalInt threshold() {
         if (threshold == null) {
-            try {
-                int queue = loop.source().queue().origin().rule(loop.source().connections()).threshold();
-                threshold = OptionalInt.of(IntStream.of(queue, loop.settings().backoutThreshold())
-                        .filter(value -> value > 0).min().orElse(0));
-            } catch (MQException e) { // the check of the port's queues warns of it
-                AdapterMessage.INQUIRY_FAILED.debug(loop.source().port(), loop.source().queue().name(),
-                        MqFailure.of(e).text());
-                threshold = OptionalInt.empty();
-            }
+            threshold = inquire(loop.source().queue());
         }
         return threshold;
+    }
+
+    private OptionalInt inquire(PortQueue queue) {
+        try {
+            int ofQueue = queue.origin().rule(loop.source().connections()).threshold();
+            return OptionalInt.of(IntStream.of(ofQueue, loop.settings().backoutThreshold())
+                    .filter(value -> value > 0).min().orElse(0));
+        } catch (MQException e) { // the check of the port's queues warns of it
+            AdapterMessage.INQUIRY_FAILED.debug(loop.source().port(), queue.name(), MqFailure.of(e).text());
+            return OptionalInt.empty();
+        }
     }
 
     /** Returns the most messages in one container transaction. */
