@@ -7,6 +7,7 @@ import io.github.backstop.port.explain.SituationProperties;
 import io.github.backstop.ra.check.PortCheck;
 import io.github.backstop.ra.check.SubscriptionFindings;
 import io.github.backstop.ra.config.ActivationConfig;
+import io.github.backstop.ra.config.ConnectionSettings;
 import io.github.backstop.ra.delegate.ibm.IbmRoute;
 import io.github.backstop.ra.delegate.ibm.OwnConnection;
 import io.github.backstop.ra.members.GroupPort;
@@ -43,6 +44,14 @@ record PortSurroundings(MessageEndpointFactory factory, ActivationConfig config,
     private Optional<OwnConnection> own(PortSettings settings) {
         // the rules for such a port would refuse deadLetterQueue
         return ibm.filter(any -> settings.deadLetterQueue().isBlank()).flatMap(route -> route.connection(settings));
+    }
+
+    /** Returns the connection whose branches Backstop guards; empty if a wrapped adapter alone has them. */
+    Optional<ConnectionSettings> connection(PortSettings settings) {
+        if (config.delegate().isEmpty()) {
+            return Optional.of(config.connection());
+        }
+        return ibm.flatMap(route -> route.connection(settings)).map(own -> own.settings());
     }
 
     /** Asks each queue manager that the port reads. */

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.check;
 
+import io.github.backstop.common.property.InvalidPropertyException;
 import io.github.backstop.common.property.PropertyDefinition;
 import io.github.backstop.common.property.SettingInForce;
 import io.github.backstop.port.check.Finding;
@@ -20,11 +21,31 @@ import java.util.stream.Collectors;
 
 /**
  * Liberty copies the adapter's values to each connection factory and port object, where they override a bean's own.
- * They cannot be told from values that were repeated on purpose, so they stay in force and are only reported.
+ * They cannot be told from values that were repeated on purpose, so they stay in force. A bean that names another queue
+ * manager is refused, and other conflicts are reported.
  *
  * @param adapter the adapter's values, with its secrets
  */
 public record CopiedValues(String bean, ActivationConfig config, Map<String, String> adapter, BootstrapContext server) {
+    private static final List<PropertyDefinition<?>> ADDRESS = List.of(AdapterProperties.QUEUE_MANAGER,
+            AdapterProperties.HOST_NAME, AdapterProperties.PORT, AdapterProperties.CONNECTION_NAME_LIST,
+            AdapterProperties.CCDT_URL);
+
+    /** For a bean that Backstop itself delivers to. Only an activation asks: recovery must reach the branches. */
+    public void refuseAnotherAddress() {
+        if (!LibertyServer.isHost()) {
+            return;
+        }
+        Map<String, String> connection = config.connection().properties();
+        for (PropertyDefinition<?> property : ADDRESS) {
+            if (isOverridden(property, connection)) {
+                throw InvalidPropertyException.because(property.name(),
+                        property.show(config.given(property).orElseThrow()), "Liberty copies the values of "
+                                + adapterName() + " to " + factory() + ", which overrides the bean; set it on a "
+                                + "connection factory that only this port names, or remove it from the bean");
+            }
+        }
+    }
 
     public List<Finding> findings(String subject, PortSettings settings) {
         List<Finding> found = new ArrayList<>();

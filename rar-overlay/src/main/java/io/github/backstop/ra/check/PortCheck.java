@@ -27,6 +27,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
@@ -46,10 +47,12 @@ import javax.management.StandardMBean;
  * @param context      an object of the server's own classes
  * @param unloadable   the exceptions in the port's settings that the bean cannot load
  * @param ofBeans      judges each bean of the port
+ * @param guarded      the connection whose branches Backstop guards, if there is one
  */
 public record PortCheck(ListenerPort port, ActivationConfig config, Supplier<List<Answer>> surroundings,
         BooleanSupplier transacted, Object context, Supplier<List<String>> unloadable,
-        Function<PortSettings, List<Finding>> ofBeans) implements CheckMXBean {
+        Function<PortSettings, List<Finding>> ofBeans, Supplier<Optional<ConnectionSettings>> guarded)
+        implements CheckMXBean {
 
     static final String NAME = "io.github.backstop:type=Check,name=";
     private static final String ADAPTER_ID = UUID.randomUUID().toString();

@@ -12,7 +12,6 @@ import io.github.backstop.port.check.RecoveryGaps;
 import io.github.backstop.port.check.Rule;
 import io.github.backstop.port.check.ServerFindings;
 import io.github.backstop.port.check.ServerReport;
-import io.github.backstop.ra.config.ActivationConfig;
 import io.github.backstop.ra.config.ConnectionSettings;
 import io.github.backstop.ra.support.StateDirectory;
 import io.github.backstop.ra.xa.BranchCompleter;
@@ -91,7 +90,7 @@ final class ServerCheck {
         found.addAll(ServerFindings.of(setup));
         found.addAll(ServerFindings.storage(setup.dataSources(), StateDirectory.ofServer(System.getProperties())));
         found.addAll(RecoveryFindings.of(ManagementFactory.getPlatformMBeanServer(), setup.dataSources()));
-        ports.forEach(port -> judge(setup, port.subject(), port.config()));
+        ports.forEach(port -> judgePort(setup, port));
         if (setup.server() == Product.PAYARA) {
             boolean onlyWraps = ports.stream().allMatch(port -> port.config().delegate().isPresent());
             found.addAll(DroppedProperties.onPayara(onlyWraps));
@@ -100,14 +99,13 @@ final class ServerCheck {
         }
     }
 
-    private void judge(ServerSetup setup, String port, ActivationConfig config) {
-        if (config.delegate().isEmpty()) {
-            RecoveryGaps.recoveryPool(setup, RecoveryGuard.SHARED.poolFor(config.connection())).ifPresent(found::add);
-        }
+    private void judgePort(ServerSetup setup, PortCheck port) {
+        port.guarded().get().map(RecoveryGuard.SHARED::poolFor).flatMap(pool -> RecoveryGaps.recoveryPool(setup, pool))
+                .ifPresent(found::add);
         if (setup.recovers()) {
-            PayaraAdapter.nameInEar().ifPresent(name -> found.add(RecoveryGaps.adapterInEar(port, name)));
+            PayaraAdapter.nameInEar().ifPresent(name -> found.add(RecoveryGaps.adapterInEar(port.subject(), name)));
         }
-        config.nonAsfTimeout().flatMap(timeout -> ServerFindings.receiveTimeout(setup, port, timeout))
+        port.config().nonAsfTimeout().flatMap(timeout -> ServerFindings.receiveTimeout(setup, port.subject(), timeout))
                 .ifPresent(found::add);
     }
 

@@ -69,7 +69,8 @@ class LibertyCheckTest {
             userName=billing                  | userName=billing | ''           | ''
             userName=billing                  | userName=audit   | ''           | ''
             userName=billing passwordFile=/p  | ''               | ''           | userName passwordFile
-            port=1 applicationName=billing    | ''               | ''           | port
+            hostName=127.0.0.1                | ''               | ''           | ''
+            hostName=127.0.0.2                | hostName=localhost | ''         | ''
             """)
     void aValueThatLosesToACopyIsNamed(String ofBean, String ofFactory, String ofObject, String lost) throws Exception {
         bind(ofFactory, ofObject);
@@ -81,6 +82,16 @@ class LibertyCheckTest {
                         .doesNotContain("sesame"))
                 .extracting(found -> found.text().split(" ", 3)[1])
                 .containsExactlyInAnyOrderElementsOf(words(lost).toList());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"port, 1", "hostName, 127.0.0.2", "queueManager, QM2"})
+    void aBeanThatWouldReadAnotherQueueManagerIsRefused(String property, String value) throws Exception {
+        site.adapter().setQueueManager("QM1");
+        bind("", "");
+
+        assertThatThrownBy(() -> activate("OrderBean", property + "=" + value))
+                .hasMessageContainingAll(property, value, "jms/shop", "remove it from the bean");
     }
 
     @Test

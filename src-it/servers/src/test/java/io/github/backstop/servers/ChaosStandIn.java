@@ -40,7 +40,7 @@ final class ChaosStandIn {
                         "</enterprise-beans></ejb-jar>")).getBytes(StandardCharsets.UTF_8));
     }
 
-    private static void addClasses(Path rar) throws IOException {
+    static void addClasses(Path rar) throws IOException {
         Archive jar = new Archive();
         try (Stream<Path> files = Files.walk(CLASSES.resolve("com/ibm"))) {
             for (Path file : files.filter(Files::isRegularFile).toList()) {
