@@ -103,7 +103,7 @@ class MigrationIT {
         TestQueues.awaitStarted(port);
 
         assertThat(port.number("MaximumRetries")).isEqualTo(4);
-        assertThat(Asadmin.output("get", "resources.admin-object-resource.lp/Migrated__a_b.property.recoveryInterval"))
+        assertThat(Asadmin.output("get", "resources.admin-object-resource.lp/Migrated__a_b.property.otherProperties"))
                 .containsPattern("recoveryInterval=7\\b");
         assertThat(Asadmin.output("get", "resources.connector-connection-pool.jms_CF_pool.property.clientId"))
                 .as("separators in a value").contains("clientId=a:b=c");
