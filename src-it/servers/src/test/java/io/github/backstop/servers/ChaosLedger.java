@@ -55,11 +55,15 @@ final class ChaosLedger {
 
     /** @param need a part of each text that tells the bean what else to do */
     void feed(int fault, String need) throws IOException, MQException {
+        feed(fault, need, BACKLOG);
+    }
+
+    private void feed(int fault, String need, int backlog) throws IOException, MQException {
         for (; tokens < TOKENS; tokens++) {
             queueManager.put("TOKENS", "new", new byte[CMQC.MQ_MSG_ID_LENGTH]);
         }
         for (String queue : inputs) {
-            if (queueManager.depth(queue) < BACKLOG) {
+            if (queueManager.depth(queue) < backlog) {
                 for (int i = 0; i < BATCH; i++) {
                     // only PostgreSQL aborts the transaction; the others would make duplicates wait for one lock
                     boolean duplicate = i == DUPLICATE_AT && database.isPostgres();
@@ -68,6 +72,11 @@ final class ChaosLedger {
             }
         }
         queueManager.commit();
+    }
+
+    /** Adds a batch to every queue, also to one that is full of messages that wait for a retry. */
+    void feedAll(int fault) throws IOException, MQException {
+        feed(fault, "", Integer.MAX_VALUE);
     }
 
     /** Sends one input, and returns its text. */

@@ -29,8 +29,7 @@ final class ChaosRecoveryWait implements AutoCloseable {
     void play(ChaosRun run, int number) throws Exception {
         ChaosServer server = run.server();
         useBothDatabases(run, number);
-        run.databaseNetwork().holdCommits();
-        run.feedUntil(number, run.databaseNetwork()::isHolding);
+        run.holdCommits(number);
         server.kill();
         run.network().cut();
         run.databaseNetwork().cut();

@@ -124,8 +124,7 @@ record ChaosRun(ChaosServer server, ChaosNetwork network, ChaosQueueManager queu
 
     /** Stops it while four transactions are in their two-phase commit, and the others wherever they happen to be. */
     private void restartDatabase(int number, Kind kind) throws Exception {
-        databaseNetwork.holdCommits();
-        feedUntil(number, databaseNetwork::isHolding);
+        holdCommits(number);
         if (kind == Kind.POWER_LOSS) {
             losePower();
             return;
@@ -140,6 +139,12 @@ record ChaosRun(ChaosServer server, ChaosNetwork network, ChaosQueueManager queu
         } else {
             database.start();
         }
+    }
+
+    void holdCommits(int number) throws Exception {
+        databaseNetwork.holdCommits();
+        ledger.feedAll(number); // retries take only half of a port's sessions
+        feedUntil(number, databaseNetwork::isHolding);
     }
 
     private void losePower() throws Exception {
