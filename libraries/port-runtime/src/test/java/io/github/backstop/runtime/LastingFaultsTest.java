@@ -14,15 +14,30 @@ class LastingFaultsTest {
 
     private final PortFixture fixture = new PortFixture("profile", "production").open();
 
+    /** The history has a provider's code, but not its text. */
+    public static final class Refused extends RuntimeException {
+        private static final long serialVersionUID = 1;
+        private final int code;
+
+        Refused(int code, String text) {
+            super(text + ": reason " + code);
+            this.code = code;
+        }
+
+        public int getReasonCode() {
+            return code;
+        }
+    }
+
     private void pass(int seconds) {
         fixture.work.runAll();
         fixture.time.advance(Duration.ofSeconds(seconds));
         fixture.work.runAll();
     }
 
-    private void failToConnect(int times, String reason) {
+    private void failToConnect(int times, int code) {
         for (int i = 0; i < times; i++) {
-            fixture.delegate.failNext(new IllegalStateException(reason + " in call " + i));
+            fixture.delegate.failNext(new Refused(code, "call " + i));
             pass(5);
         }
     }
@@ -36,8 +51,8 @@ class LastingFaultsTest {
 
     @Test
     void unlimitedReconnectionsGiveTheFirstAChangedCodeAReminderAndTheEnd() {
-        fixture.delegate.lastLife().connectionLost(new IllegalStateException("MQRC_CONNECTION_BROKEN 2009"));
-        failToConnect(200, "MQRC_HOST_NOT_AVAILABLE 2538");
+        fixture.delegate.lastLife().connectionLost(new Refused(2009, "broken"));
+        failToConnect(200, 2538);
         pass(5);
 
         assertThat(fixture.port.history()).extracting(HistoryEntry::text).satisfiesExactly(
@@ -53,7 +68,7 @@ class LastingFaultsTest {
     void limitedReconnectionsAreEachReported() {
         fixture.settings("recoveryRetries", "9", "recoveryInterval", "5");
         fixture.delegate.lastLife().connectionLost(new IllegalStateException("away"));
-        failToConnect(4, "away");
+        failToConnect(4, 2538);
 
         assertThat(fixture.port.history()).filteredOn(entry -> entry.id().equals("BSTP0013W")).hasSize(5);
     }
