@@ -78,7 +78,9 @@ def main() -> None:
     problems = checkstyle(files) if files else []
     if sources := affected([name for name in new if MAIN in name], changed, ROOT):
         # One compilation, because Error Prone starts slowly. The build has checked what each module may use.
-        modules = sorted({name.partition(MAIN)[0] for name in sources})
+        # The demo comes last, because its embedded server contains old versions of libraries.
+        modules = sorted({name.partition(MAIN)[0] for name in sources},
+                         key=lambda name: (name == "examples/demo", name))
         problems += error_prone(sources, os.pathsep.join(joint_class_path([ROOT / module for module in modules])))
     report(f"Checkstyle on {len(files)} files and Error Prone on {len(sources)}", problems)
 

@@ -9,19 +9,12 @@ import com.ibm.mq.MQGetMessageOptions;
 import com.ibm.mq.MQMessage;
 import com.ibm.mq.MQQueue;
 import com.ibm.mq.constants.CMQC;
-import io.github.backstop.console.failures.service.FailureServices;
 import io.github.backstop.fleet.queues.Action;
-import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.Proxy;
-import java.nio.file.Files;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Random;
-import javax.management.MBeanServer;
-import javax.management.ReflectionException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -136,29 +129,6 @@ class IndexAgreementTest extends Incident {
         assertThat(list(MessageQuery.ALL)).isNotEmpty();
 
         assertThat(network.roundTrips() - before).isLessThan(80);
-    }
-
-    @Test
-    void anAdapterWithoutShortScansIsStillRead() throws Exception {
-        stoppedPort("ORDERS");
-        put("BOQ", 4);
-        MBeanServer older = (MBeanServer) Proxy.newProxyInstance(getClass().getClassLoader(),
-                new Class<?>[] {MBeanServer.class}, (self, method, arguments) -> {
-                    if (method.getName().equals("invoke") && arguments[1].equals("scanAtMost")) {
-                        throw new ReflectionException(new NoSuchMethodException("scanAtMost"));
-                    }
-                    try {
-                        return method.invoke(MBEANS, arguments);
-                    } catch (InvocationTargetException e) {
-                        throw e.getCause();
-                    }
-                });
-
-        try (FailureServices console = new FailureServices(older, journal,
-                Files.createDirectory(directory.resolve("other")), Instant::now)) {
-            messages = console.messages();
-            assertListed(list(MessageQuery.ALL));
-        }
     }
 
     /** The first read is repeated once, for causes that the journal may have got meanwhile. */

@@ -3,6 +3,7 @@ package io.github.backstop.ra.check;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.backstop.common.log.SafeText;
 import io.github.backstop.platform.PrivateName.SeenFrom;
 import io.github.backstop.platform.Product;
 import io.github.backstop.port.check.Finding;
@@ -64,7 +65,8 @@ class MissingNamesTest {
     }
 
     private static void checkInAnotherClassLoader(Product server, SeenFrom seenFrom) throws Exception {
-        URL[] library = {Product.class.getProtectionDomain().getCodeSource().getLocation()};
+        URL[] library = {Product.class.getProtectionDomain().getCodeSource().getLocation(),
+            SafeText.class.getProtectionDomain().getCodeSource().getLocation()};
         try (URLClassLoader loader = new URLClassLoader(library, ClassLoader.getPlatformClassLoader())) {
             Class<?> products = loader.loadClass(Product.class.getName());
             Class<?> places = loader.loadClass(SeenFrom.class.getName());

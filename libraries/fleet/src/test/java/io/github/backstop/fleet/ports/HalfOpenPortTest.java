@@ -5,18 +5,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.backstop.fleet.member.Diagnoses;
 import io.github.backstop.fleet.member.FleetPort;
-import javax.management.Attribute;
-import javax.management.AttributeList;
+import java.util.Map;
+import javax.management.StandardMBean;
 import org.junit.jupiter.api.Test;
 
 /** A port that one message is to decide about can be stopped, and started as a whole. */
 class HalfOpenPortTest {
 
+    public interface PortMXBean {
+        Map<String, String> getStatus();
+    }
+
     private static PortView port(String state, String stoppedBy) {
-        AttributeList attributes = new AttributeList();
-        attributes.add(new Attribute("State", state));
-        attributes.add(new Attribute("StoppedBy", stoppedBy));
-        return new PortAttributes(attributes).view();
+        PortMXBean port = () -> Map.of("condition", state, "state", state, "stoppedBy", stoppedBy);
+        return new PortAttributes(new StandardMBean(port, PortMXBean.class, true)
+                .getAttributes(new String[] {"Status"})).view();
     }
 
     @Test

@@ -27,7 +27,7 @@ class SentenceReadersTest {
             Pattern.compile("port.failure|Wrapped(Message|Row)");
 
     @ParameterizedTest
-    @CsvSource({"libraries/fleet/src/main, EarlierWording.java", "tools/cli/src/main, EarlierWording.java",
+    @CsvSource({"libraries/fleet/src/main, ''", "tools/cli/src/main, ''",
         "console/src/main, Refusals.java", "spring/spring-boot-starter/src/main, ''",
         "libraries/listener-port/src/main, StopWording.java", "libraries/port-runtime/src/main, ''"})
     void atMostOneClassOfAModuleReadsWording(String sources, String allowed) throws IOException {
