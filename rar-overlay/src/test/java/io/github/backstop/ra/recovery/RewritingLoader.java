@@ -23,8 +23,8 @@ import org.objectweb.asm.Type;
  * time, threads and sockets go to {@link Substitutes}, and their static fields can be initialised again.
  */
 public final class RewritingLoader extends ClassLoader {
-    private static final String REWRITTEN = "io\\.github\\.backstop\\.(ra\\.xa\\.|ra\\.internal\\.xa\\.|jdbc\\."
-            + "|port\\.internal\\.recovery\\.|ra\\.recovery\\.RealDeployment).*";
+    private static final String REWRITTEN = "io\\.github\\.backstop\\.(ra\\.xa\\.|jdbc\\.|common\\.DurableFiles"
+            + "|platform\\.recovery\\.|ra\\.recovery\\.RealDeployment).*";
     private static final String INITIALISER = "initialiseStaticFields";
     private static final Set<String> SUBSTITUTES = Stream.of(Substitutes.class.getDeclaredMethods())
             .map(method -> method.getName() + Type.getMethodDescriptor(method)).collect(Collectors.toSet());

@@ -11,7 +11,6 @@ import java.io.PrintWriter;
 import java.nio.channels.FileChannel;
 import java.nio.file.CopyOption;
 import java.nio.file.Files;
-import java.nio.file.OpenOption;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
@@ -166,8 +165,4 @@ public final class Substitutes {
     public static void sync(FileDescriptor file) { }
 
     public static void force(FileChannel file, boolean metadata) { }
-
-    public static Path writeString(Path file, CharSequence text, OpenOption... options) throws IOException {
-        return Files.writeString(file, text);
-    }
 }
