@@ -13,6 +13,7 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
@@ -129,6 +130,10 @@ public final class QueueManagerCommand implements Callable<Integer> {
         String password = in.readLine();
         if (password == null || password.isEmpty()) {
             throw new IllegalArgumentException("--hash-password needs a password on the standard input");
+        }
+        if (!StandardCharsets.ISO_8859_1.newEncoder().canEncode(password)) {
+            throw new IllegalArgumentException("IBM's client sends only one byte of each character, so nobody could "
+                    + "log in with this password; use only characters of ISO 8859-1");
         }
         String[] parts = user.split(":", 2);
         return Users.line(parts[0], parts.length == 1 ? Set.of() : Set.of(parts[1].split(",", 0)), password);

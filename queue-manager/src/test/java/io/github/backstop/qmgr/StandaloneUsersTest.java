@@ -29,6 +29,13 @@ class StandaloneUsersTest {
     }
 
     @Test
+    void aPasswordThatIbmsClientCannotSendIsRefused() throws Exception {
+        assertThat(QueueManagerCommand.hashed("app", new BufferedReader(new StringReader("Grün1")))).startsWith("app:");
+        assertThatThrownBy(() -> QueueManagerCommand.hashed("app", new BufferedReader(new StringReader("Grün€1"))))
+                .hasMessageContaining("ISO 8859-1").hasMessageNotContaining("€");
+    }
+
+    @Test
     void aFileThatCannotBeReadIsNamed() {
         assertThatThrownBy(() -> StandaloneQueueManager.parse("--name", "QM1", "--users", "no.such.file"))
                 .hasMessageContaining("--users no.such.file");
