@@ -136,6 +136,15 @@ class QueueManagerScriptTest {
     }
 
     @Test
+    void theReportSavesTheOldSubscriptionsPublicationsBeforeItDeletesIt() throws IOException {
+        subscribe("prices", "Durable");
+        apply(PROFILE);
+
+        assertThat(cell.written("report.txt")).containsSubsequence("BSTP0507W", "stop the publishers",
+                "queue-work", "empty", "DELETE SUB", "start the publishers");
+    }
+
+    @Test
     void aNonDurableSubscriberKeepsAThreshold() throws IOException {
         subscribe("prices", "NonDurable");
         apply(PROFILE);

@@ -14,6 +14,11 @@ import java.util.Map;
  * subscription name of the bean. The topic is written as topicName, which Liberty leaves alone.
  */
 final class TopicPlan {
+    /** Only the old subscription has what is published until the port's first start, and both get what follows. */
+    static final String KEEP_BACKLOG = "; stop the publishers before the port first starts. If DISPLAY SUB(*) DEST "
+            + "then shows a new subscription beside the old one, run backstop queue-work PORT move OLD.QUEUE "
+            + "NEW.QUEUE, and once the old queue is empty, DELETE SUB for the old one. Then start the publishers";
+
     private static final String DURABLE = "Durable";
 
     private final Findings findings;
@@ -59,8 +64,8 @@ final class TopicPlan {
         activation.put("subscriptionDurability", DURABLE);
         activation.put("subscriptionName", bean.subscription().isEmpty() ? defaultName(bean) : bean.subscription());
         findings.add(Kind.DURABLE_SUBSCRIPTION, bean.source(), "bean " + bean.bean() + " of " + bean.application() + "/"
-                + bean.module() + " has a durable subscription, whose name differs from server to server; delete the "
-                + "old one when the new one is in place, or messages pile up there");
+                + bean.module() + " has a durable subscription, whose name differs from server to server"
+                + KEEP_BACKLOG);
         if (!activation.containsKey("clientId")) {
             activation.put("clientId", port.name());
             complain("has a durable subscription, and its connection factory no client identifier; the port's name is "
