@@ -58,6 +58,15 @@ set_journal_aside() {
   [ ! -d "$1/backstop/journal" ] || mv "$1/backstop/journal" "$backup"
 }
 
+# Runs a command until it succeeds, for ten minutes at most.
+wait_until() {
+  deadline=$(($(date +%s) + 600))
+  until "$1"; do
+    [ "$(date +%s)" -le $deadline ] || fail "$2"
+    sleep 1
+  done
+}
+
 # Saves the variables in the file of Liberty or WildFly. The second argument names one to leave out.
 save_settings() {
   for name in $names; do

@@ -60,12 +60,16 @@ note() {
   mv "$work/undo" "$record/undo"
 }
 
-# Removes what earlier runs have created. The user may have deleted some of it.
+# Takes the command and its object, which the user may have deleted.
+remove() {
+  asadmin "$1" -- "$2" < /dev/null || ! grep -qF "name=\"$2\"" "$config/domain.xml" || fail "$2 is in the way"
+}
+
+# Removes what earlier runs have created.
 undo() {
   rm -rf "$record/resources" "$record/apps"
   while read -r action object < "$record/undo"; do
-    asadmin "$action" -- "$object" < /dev/null || ! grep -qF "name=\"$object\"" "$config/domain.xml" ||
-      fail "$object is in the way"
+    remove "$action" "$object"
     sed 1d "$record/undo" > "$work/undo"
     mv "$work/undo" "$record/undo"
   done
@@ -84,15 +88,31 @@ create_resources() (
   . "$work/commands.sh"
 )
 
+# Payara would otherwise load the old build while it deploys the new one, and fail at both.
+undeploy_if_changed() {
+  deployed=$record/apps/${1##*/}
+  [ -f "$deployed" ] && [ "$(cksum < "$1")" != "$(sed -n 1p "$deployed")" ] || return 0
+  application=$(sed -n 2p "$deployed")
+  [ -z "$application" ] || remove undeploy "$application"
+  rm "$deployed"
+}
+
 deploy_application() {
-  sum=$record/apps/${1##*/}
-  [ ! -f "$sum" ] || [ "$(cksum < "$1")" != "$(cat "$sum")" ] || return 0
+  deployed=$record/apps/${1##*/}
+  [ ! -f "$deployed" ] || return 0
   asadmin deploy --force=true "$1" > "$work/deployment" || { cat "$work/deployment"; return 1; }
   cat "$work/deployment"
   application=$(sed -n 's/^Application deployed with name \(.*\)\.$/\1/p' "$work/deployment")
   [ -z "$application" ] || note "undeploy $application"
   mkdir -p "$record/apps"
-  cksum < "$1" > "$sum"
+  printf '%s\n' "$(cksum < "$1")" "$application" > "$deployed"
+}
+
+# Payara reports its start before it has loaded the applications, and answers 404 until then. A refused login is an
+# answer too, so any password will do where the user has set up the logins.
+console_has_loaded() {
+  ! sh bin/backstop ports --url "http://localhost:$http_port/backstop" --user operator --password-file "$work/operator" 2>&1 |
+    grep -q 'the server answered 404'
 }
 
 check_output payara.sh
@@ -140,8 +160,14 @@ if [ ! -f "$record/resources" ]; then
   mv "$work/resources" "$record"
 fi
 has "$applications" '^backstop-no-rar ' || (cd deploy && sh "$output/payara-console.sh")
+for archive in "$output"/apps/*; do
+  undeploy_if_changed "$archive"
+done
 # Payara reads the settings for recovery and its timeout only while it boots, so the applications come afterwards.
 restart
+http_port=$(asadmin --terse get server.network-config.network-listeners.network-listener.http-listener-1.port | sed 's/.*=//')
+printf '%s\n' "${operator_password:-none}" > "$work/operator"
+wait_until console_has_loaded "the console does not start; see $domain/logs/server.log"
 for archive in "$output"/apps/*; do
   [ ! -f "$archive" ] || deploy_application "$archive"
 done

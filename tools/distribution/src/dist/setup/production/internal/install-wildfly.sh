@@ -18,16 +18,6 @@ running() {
   done
 }
 
-# Runs a command until it succeeds, for ten minutes at most.
-wait_until() {
-  seconds=0
-  until "$1"; do
-    seconds=$((seconds + 1))
-    [ $seconds -le 600 ] || fail "$2"
-    sleep 1
-  done
-}
-
 has_stopped() {
   [ -z "$(running)" ]
 }

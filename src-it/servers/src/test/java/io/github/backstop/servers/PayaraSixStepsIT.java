@@ -18,7 +18,10 @@ class PayaraSixStepsIT extends SixStepsContract {
 
     @Override
     void runTheScript() throws IOException {
-        assertThat(payara.start(migrated.script("payara"))).doesNotContain(JourneyContract.SECRET);
+        String askAtOnce = " && bin/backstop ports --user operator --password-file password --url http://127.0.0.1:"
+                + httpPort() + "/backstop";
+        String script = migrated.script("payara").replaceFirst(" *#.*", "");
+        assertThat(payara.start(script + askAtOnce)).doesNotContain(JourneyContract.SECRET);
         assertThat(shop.file(GuidePayara.DOMAIN + "/config/domain.xml")).content()
                 .doesNotContain(JourneyContract.SECRET, "${ENV=", "\"sample\"", "lp/orders", "backstopPool");
         assertThat(payara.environment()).doesNotContain(JourneyContract.SECRET);

@@ -78,6 +78,8 @@ abstract class SixStepsContract {
         poisonIsMovedDeletedAndBroughtBack();
 
         migrated.rotateTheMqPassword();
+        migrated.run("echo 2 > build.txt; jar uf cell/applications/shop.ear/shop.ear build.txt");
+        migrated.migrate(PROFILE);
         runTheScript();
         commitAndPassTheCheck();
 

@@ -58,6 +58,19 @@ class InstallScriptTest {
     }
 
     @Test
+    void theScriptEndsOnlyOnceTheConsoleAnswers() throws Exception {
+        domain.append("bin/backstop", """
+                [ -f asked ] || { touch asked; echo 'the server answered 404 at its address' >&2; exit 1; }
+                echo "answered $*" >> commands
+                """);
+
+        install("payara", 0);
+
+        assertThat(domain.read("commands")).containsSubsequence("answered", "localhost:300/backstop", "shop.ear")
+                .doesNotContain("op-secret");
+    }
+
+    @Test
     void aVariableThatOnlyTheConsoleReadsLastsToo() throws Exception {
         domain.append(SECRETS, "BACKSTOP_WEBHOOK_URL='https://chat.example/hook-secret'\n");
 
@@ -76,7 +89,9 @@ class InstallScriptTest {
         assertThat(changesOfTheNextRun()).isEmpty();
 
         domain.change("out/apps/shop.ear", "first", "second");
-        assertThat(changesOfTheNextRun()).singleElement().asString().endsWith("shop.ear");
+        assertThat(changesOfTheNextRun()).hasSize(2);
+        assertThat(domain.read("commands")).as("the boot must not load what is being deployed")
+                .containsSubsequence("undeploy -- shop\n", "stop-domain", "shop.ear");
 
         domain.change("out/payara.sh", "=5", "=3");
         assertThat(String.join("\n", changesOfTheNextRun())).containsSubsequence("undeploy -- shop\n",
