@@ -7,6 +7,9 @@ import io.github.backstop.ra.server.TestTransaction;
 import jakarta.jms.Connection;
 import jakarta.jms.ConnectionFactory;
 import jakarta.jms.JMSException;
+import jakarta.jms.Message;
+import jakarta.jms.MessageConsumer;
+import jakarta.jms.TextMessage;
 import jakarta.jms.XAConnection;
 import jakarta.jms.XASession;
 import jakarta.transaction.UserTransaction;
@@ -16,6 +19,10 @@ import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.util.Set;
 import javax.transaction.xa.XAResource;
+import org.apache.activemq.artemis.jms.client.ActiveMQMessageConsumer;
+import org.apache.activemq.artemis.ra.ActiveMQRAMessage;
+import org.apache.activemq.artemis.ra.ActiveMQRASession;
+import org.apache.activemq.artemis.ra.ActiveMQRATextMessage;
 
 /** A server's UserTransaction, and its pool, whose connections join the thread's transaction. */
 final class ServerTransactions {
@@ -49,9 +56,28 @@ final class ServerTransactions {
                 method.getName().equals("isSameRM") ? Boolean.FALSE : call(resource, method, arguments)));
         transaction.whenOver(settled -> assertThatCode(connection::close).doesNotThrowAnyException());
         return proxy(Connection.class, (self, method, arguments) -> switch (method.getName()) {
-            case "createSession" -> session;
+            case "createSession" -> pooled(session);
             case "close" -> null;
             default -> call(connection, method, arguments);
+        });
+    }
+
+    /** A consumer from the pool of Artemis's adapter wraps each message, and its browser does not. */
+    private static XASession pooled(XASession session) {
+        return proxy(XASession.class, (self, method, arguments) -> {
+            Object made = call(session, method, arguments);
+            return made instanceof ActiveMQMessageConsumer consumer ? wrapping(consumer) : made;
+        });
+    }
+
+    private static MessageConsumer wrapping(MessageConsumer consumer) {
+        ActiveMQRASession owner = new ActiveMQRASession(null, null);
+        return proxy(MessageConsumer.class, (self, method, arguments) -> {
+            Object got = call(consumer, method, arguments);
+            if (got instanceof TextMessage text) {
+                return new ActiveMQRATextMessage(text, owner);
+            }
+            return got instanceof Message message ? new ActiveMQRAMessage(message, owner) : got;
         });
     }
 

@@ -6,14 +6,17 @@ import jakarta.jms.JMSException;
 import jakarta.jms.Message;
 import jakarta.jms.ObjectMessage;
 import jakarta.jms.Session;
+import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.util.Optional;
 
 /**
- * Reaches what JMS hides of a message of Artemis or ActiveMQ Classic, through public methods of their clients. Those
+ * Reaches what JMS hides of a message of Artemis or ActiveMQ Classic, through their clients' own classes. Those
  * belong to another archive, so they are called by reflection.
  */
 final class NativeMessage {
+    private static final String ARTEMIS_WRAPPER = "org.apache.activemq.artemis.ra.ActiveMQRAMessage";
+
     private NativeMessage() { }
 
     /** Returns the number that an Artemis broker has given the message; empty on other providers. */
@@ -81,7 +84,19 @@ final class NativeMessage {
     }
 
     private static Object core(Message message) throws ReflectiveOperationException {
-        return call(message, "getCoreMessage");
+        return call(unwrapped(message), "getCoreMessage");
+    }
+
+    /** A consumer from the pool of Artemis's adapter wraps each message, and no public method leads inside. */
+    private static Object unwrapped(Message message) throws ReflectiveOperationException {
+        for (Class<?> type = message.getClass(); type != null; type = type.getSuperclass()) {
+            if (type.getName().equals(ARTEMIS_WRAPPER)) {
+                Field inner = type.getDeclaredField("message");
+                inner.setAccessible(true);
+                return inner.get(message);
+            }
+        }
+        return message;
     }
 
     private static Object call(Object target, String method) throws ReflectiveOperationException {
