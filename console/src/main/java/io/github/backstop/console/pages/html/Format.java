@@ -13,6 +13,7 @@ import java.util.regex.Pattern;
 public final class Format {
 
     private static final Pattern PACKAGE = Pattern.compile("(?:^|(?<=\\) after ))(?:[a-z]\\w*+\\.)++(?=[A-Z])");
+    private static final Pattern UUID_ID = Pattern.compile("ID:\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
 
     private Format() { }
 
@@ -61,9 +62,10 @@ public final class Format {
         return unqualified(CauseLine.of(chain));
     }
 
-    /** The ids of one queue manager differ only at their end. */
+    /** The ids of one queue manager differ only at their end. Those of one Artemis client end alike, so stay whole. */
     public static String shortId(String id) {
-        return id.length() <= 24 ? id : "…" + id.substring(id.length() - IdSearch.ENDING_LENGTH);
+        return id.length() <= 24 || UUID_ID.matcher(id).matches() ? id
+                : "…" + id.substring(id.length() - IdSearch.ENDING_LENGTH);
     }
 
     public static String or(String text, String ifEmpty) {

@@ -18,6 +18,12 @@ class FormatTest {
     }
 
     @Test
+    void idsOfOneArtemisClientAreShownWithThePartThatDiffers() {
+        assertThat(Format.shortId("ID:a1e01a2c-08e8-11f2-b783-c31d04d3565f"))
+                .isNotEqualTo(Format.shortId("ID:a1de9388-08e8-11f2-b783-c31d04d3565f"));
+    }
+
+    @Test
     void theTimesOfASentenceAreMarkedButNotThoseThatAnExceptionQuotes() {
         assertThat(SentencePart.of("by 2026-01-02T03:04:05Z or at 2026-01-02 03:04 UTC; cause: at 2026-01-02T03:04Z"))
                 .containsExactly(new SentencePart("by ", "2026-01-02T03:04:05Z"),
