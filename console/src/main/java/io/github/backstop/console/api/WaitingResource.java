@@ -7,6 +7,7 @@ import io.github.backstop.common.privacy.ViewerLimit;
 import io.github.backstop.console.api.http.Accepts;
 import io.github.backstop.console.api.http.ParameterCheck;
 import io.github.backstop.console.api.http.PortAudit;
+import io.github.backstop.console.api.http.ProgressHeaders;
 import io.github.backstop.console.api.http.ValueRule;
 import io.github.backstop.console.api.model.Message;
 import io.github.backstop.console.api.model.Waiting;
@@ -63,6 +64,10 @@ public class WaitingResource {
         WaitingList list = fleet.portsOf(Optional.ofNullable(server), required("port", port)).waiting(port,
                 Objects.toString(cause, ""), Objects.toString(text, ""),
                 !ViewerLimit.appliesTo(Caller.of(request).operator()));
+        if (text != null) {
+            ProgressHeaders.tell(request, "This filter covers only the ids and exceptions of retrying messages. To "
+                    + "search bodies, properties and all queues, use: backstop search TEXT");
+        }
         return new Waiting(list.counts().total(), list.counts().causes(), list.first(),
                 cause == null && text == null ? list.groups() : List.of(), list.clocksRun());
     }

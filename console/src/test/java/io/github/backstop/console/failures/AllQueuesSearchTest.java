@@ -2,8 +2,10 @@
 package io.github.backstop.console.failures;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 import static org.awaitility.Awaitility.await;
 
+import io.github.backstop.console.api.model.SearchAnswer;
 import io.github.backstop.console.failures.SearchHit.Whereabouts;
 import io.github.backstop.console.pages.failure.MessagePages;
 import io.github.backstop.console.pages.html.Format;
@@ -12,10 +14,12 @@ import io.github.backstop.console.testing.PrivacyRules;
 import io.github.backstop.fleet.journal.HistoryQuery;
 import io.github.backstop.fleet.journal.JournalEntry;
 import io.github.backstop.fleet.member.TestServer;
+import io.github.backstop.fleet.queues.Action;
 import io.github.backstop.port.failure.IdSearch;
 import io.github.backstop.qmgr.record.Verb;
 import io.github.backstop.ra.server.Ports;
 import java.nio.file.Files;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -81,8 +85,9 @@ class AllQueuesSearchTest extends Incident {
                 "/jobs/" + hits.get(Whereabouts.IN_TRASH).job() + "/undo"))
                 .allSatisfy(action -> assertThat(console.send("POST " + action)).startsWith("200"));
         awaitDepth("BOQ", 3);
-        assertThat(ScatteredOrder.hits(search(ScatteredOrder.NUMBER))).extracting(SearchHit::state)
-                .doesNotContain(Whereabouts.WAITING, Whereabouts.IN_TRASH).hasSize(6);
+        // No browse shows the retried message during its delivery.
+        await().untilAsserted(() -> assertThat(ScatteredOrder.hits(search(ScatteredOrder.NUMBER)))
+                .extracting(SearchHit::state).doesNotContain(Whereabouts.WAITING, Whereabouts.IN_TRASH).hasSize(6));
     }
 
     @Test
@@ -115,9 +120,93 @@ class AllQueuesSearchTest extends Incident {
         Http answer = await().until(() -> console.send(Http.get("/api", "/search?text=ORD-1")
                 .header("Accept", "text/plain")), http -> !http.answered.get("X-Backstop-Outcome").equals("running"));
         assertThat(answer.answered).containsEntry("X-Backstop-Outcome", "incomplete");
-        assertThat(answer.body.toString()).startsWith("No match in what was read");
+        assertThat(answer.body.toString()).startsWith("No match in what was read")
+                .contains("Cannot search ORDERS.TRASH");
         await().untilAsserted(() -> assertThat(MessagePages.search(console, "ORD-1", Http.OPERATOR))
                 .contains("No matches in what could be read", "Cannot search ORDERS.TRASH"));
+    }
+
+    @Test
+    void aViewerIsToldThatNoBodyWasRead() throws Exception {
+        stoppedPort("ORDERS");
+        sender.put("ORDERS", Sender.text("ORD-1"));
+
+        assertThat(SearchAnswer.of(search("", "ORD-1", VIEWER)).unread()).singleElement().asString()
+                .contains("No body", "operator", "exceptions");
+        assertThat(search("ORD-1").unread()).isEmpty();
+    }
+
+    @Test
+    void aTextAnswerWithHitsNamesWhatWasNotRead() throws Exception {
+        stoppedPort("ORDERS");
+        sender.put("ORDERS", Sender.text("ORD-1"));
+        queueManager.faults().fail(Verb.MQOPEN, "ORDERS.TRASH", 2035);
+
+        await().untilAsserted(() -> assertThat(console.text("/search?text=ORD-1"))
+                .containsSubsequence("WAITING", "Cannot search ORDERS.TRASH"));
+    }
+
+    @Test
+    void aDeadLetterIsFoundInTheTrashAndOnItsInputQueueByEachEarlierId() throws Exception {
+        queueManager.mqsc("ALTER QLOCAL(ORDERS) BOTHRESH(0) BOQNAME(' ')");
+        sender.put("ORDERS", Sender.jms("ORDERS", "", "order"));
+        String first = "ID:" + HexFormat.of().formatHex(queueManager.queue("ORDERS").browse().get(0).descriptor()
+                .messageId());
+        queueManager.mqsc("ALTER QLOCAL(ORDERS) BOTHRESH(1)");
+        startedPort("ORDERS", -1);
+        awaitDepth("DLQ", 1);
+        run(request(Action.RESEND, ids(list(MessageQuery.ALL)), ""));
+        awaitDepth("DLQ", 1);
+        Ports.port("LP.ORDERS").stop();
+        Ports.awaitState("LP.ORDERS", "STOPPED");
+        FailedMessage letter = list(MessageQuery.ALL).get(0);
+        List<String> earlier = List.of(first, Format.shortId(first), letter.id());
+
+        String job = jobs.deleteOfPort("LP.ORDERS", "DEAD_LETTER", letter.id(), false, OPERATOR).id();
+        assertEachFinds(earlier, Whereabouts.IN_TRASH);
+        await().untilAsserted(() -> assertThat(console.notice("GET /search?text=" + first))
+                .contains("job-undo JOB after a delete"));
+
+        assertThat(console.send("POST /jobs/" + job + "/undo")).startsWith("200");
+        awaitDepth("DLQ", 1);
+        run(request(Action.RESEND, ids(list(MessageQuery.ALL)), ""));
+        assertEachFinds(earlier, Whereabouts.WAITING);
+    }
+
+    private void assertEachFinds(List<String> ids, Whereabouts state) {
+        assertThat(ids).allSatisfy(id -> assertThat(ScatteredOrder.hits(search(id))).as(id)
+                .extracting(SearchHit::state).containsExactly(state));
+    }
+
+    @Test
+    void aHealthyMessageWithTheIdOfARetryingOneOnlyWaitsAndTheAdvisedMoveTakesTheHitsId() throws Exception {
+        queueManager.mqsc("ALTER QLOCAL(ORDERS) BOTHRESH(0)");
+        sender.put("ORDERS", Sender.withSharedId(Sender.text("ORD-1 bad")));
+        activate("ORDERS", spec -> {
+            spec.setRetryFor("86400");
+            spec.setRedeliveryDelay("3600000");
+            spec.setKeepOrder("true");
+        });
+        await().until(() -> Ports.port("LP.ORDERS").getWaitingCount() == 1);
+        sender.put("ORDERS", Sender.withSharedId(Sender.text("ORD-1 good")));
+
+        SearchHit bad = await().until(() -> search("ORD-1 bad").others(),
+                hits -> hits.size() == 1 && hits.get(0).state() == Whereabouts.RETRYING).get(0);
+        assertThat(search("ORD-1 good").others()).extracting(SearchHit::state, SearchHit::cause)
+                .containsExactly(tuple(Whereabouts.WAITING, ""));
+        assertThat(search("sold out").others()).extracting(SearchHit::id).containsExactly(bad.id());
+
+        fixed = true;
+        assertThat(console.send("POST /ports/LP.ORDERS/messages/" + bad.id() + "/move")).startsWith("200");
+        assertThat(ScatteredOrder.hits(search("ORD-1 bad"))).extracting(SearchHit::state)
+                .containsExactly(Whereabouts.BACKED_OUT);
+    }
+
+    @Test
+    void theFilterOfRetryingMessagesPointsToTheSearch() throws Exception {
+        stoppedPort("ORDERS");
+
+        assertThat(console.notice("GET /waiting-messages?port=LP.ORDERS&text=ORD-1")).contains("backstop search");
     }
 
     @Test

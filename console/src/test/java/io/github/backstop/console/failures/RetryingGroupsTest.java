@@ -133,8 +133,9 @@ class RetryingGroupsTest extends Incident {
 
         assertThat(search("ord-4711", Http.OPERATOR)).contains("1 message on input", "Retrying",
                 port.getWaitingMessages().get(0).getMessageId());
-        assertThat(List.of(search("ord-4711", Http.VIEWER), search("4111111111111111", Http.OPERATOR)))
-                .allMatch(page -> page.contains("No messages match"));
+        assertThat(search("ord-4711", Http.VIEWER))
+                .contains("No matches in what could be read", "No body was searched");
+        assertThat(search("4111111111111111", Http.OPERATOR)).contains("No messages match");
     }
 
     @Test

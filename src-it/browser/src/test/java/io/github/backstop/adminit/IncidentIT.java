@@ -109,7 +109,7 @@ class IncidentIT {
             assertThat(browser.run("return fetch(arguments[0]).then(r => r.status)", path)).as(path).isEqualTo(403L);
         }
         browser.type("#find", "CARDHOLDER", Keys.ENTER);
-        browser.awaitText("#list", "No messages match");
+        browser.awaitText("#list", "No matches in what could be read");
 
         installation.logIn(OPERATOR, page());
         browser.awaitText(".range", "1–50 of 3,000");

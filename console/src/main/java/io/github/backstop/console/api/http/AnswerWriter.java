@@ -49,7 +49,8 @@ public class AnswerWriter implements ContainerResponseFilter {
             return SafeText.line(RecordJson.object(answer)).getBytes(StandardCharsets.UTF_8);
         }
         JsonObject shown = PortTextView.of(RecordJson.object(TextViews.of(answer)));
-        return (Audience.of(request) == Audience.COMMAND ? CommandText.of(shown) : PlainText.of(shown))
-                .getBytes(StandardCharsets.UTF_8);
+        // The command prints what was not read from the headers.
+        return (Audience.of(request) == Audience.COMMAND ? CommandText.of(shown)
+                : PlainText.of(shown) + TextViews.unread(answer)).getBytes(StandardCharsets.UTF_8);
     }
 }

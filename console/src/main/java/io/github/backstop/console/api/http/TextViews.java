@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.console.api.http;
 
+import io.github.backstop.common.log.SafeText;
 import io.github.backstop.console.api.model.JobList;
 import io.github.backstop.console.api.model.JournalPage;
 import io.github.backstop.console.api.model.Message;
@@ -21,6 +22,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Chooses the columns for answers that are too wide or too deeply nested for a terminal. */
 final class TextViews {
@@ -84,6 +87,16 @@ final class TextViews {
         }
         return table(found.hits(), hit -> new HitRow(hit.id(), hit.state(), hit.queue(), hit.port(), hit.job(),
                 hit.due(), hit.expires(), hit.next(), hit.cause()));
+    }
+
+    /** Returns a line for each part that a search has not read, and nothing for another answer. */
+    static String unread(Object answer) {
+        if (!(answer instanceof SearchAnswer found)) {
+            return "";
+        }
+        JobState state = found.search().state();
+        return Stream.concat(state == JobState.DONE ? Stream.empty() : Stream.of("The search is " + state + "."),
+                found.unread().stream()).map(line -> SafeText.line(line) + "\n").collect(Collectors.joining());
     }
 
     private static <T> Map<String, List<Record>> table(List<T> items, Function<T, Record> row) {

@@ -4,6 +4,8 @@ package io.github.backstop.console.failures.index;
 import io.github.backstop.fleet.journal.JournalUnavailableException;
 import io.github.backstop.port.failure.IdSearch;
 import java.util.BitSet;
+import java.util.HashSet;
+import java.util.Set;
 
 /** Finds rows by ids that are not their present, whole one: an earlier id, its end, or an outdated qualifier. */
 public final class OtherIds {
@@ -34,15 +36,26 @@ public final class OtherIds {
         return IdSearch.hasQualifier(text) || IdSearch.ending(text).isPresent() ? find(text) : new BitSet();
     }
 
+    /** For queues without rows: returns the whole ids that a message may have now, if the text was once its id. */
+    public Set<String> presentIds(String text) {
+        Set<String> ids = new HashSet<>(laterIds(text.strip()));
+        if (IdSearch.hasQualifier(text)) {
+            ids.add(IdSearch.whole(text));
+        }
+        return ids;
+    }
+
     private BitSet renamed(String id) {
         BitSet rows = new BitSet();
-        try {
-            if (context.journal().status().available()) {
-                context.journal().laterIds(id).forEach(later -> rows.or(context.index().withId(later)));
-            }
-        } catch (JournalUnavailableException down) {
-            // The journal reports its outage.
-        }
+        laterIds(id).forEach(later -> rows.or(context.index().withId(later)));
         return rows;
+    }
+
+    private Set<String> laterIds(String id) {
+        try {
+            return context.journal().status().available() ? context.journal().laterIds(id) : Set.of();
+        } catch (JournalUnavailableException down) {
+            return Set.of(); // the journal reports its outage
+        }
     }
 }

@@ -9,6 +9,7 @@ import io.github.backstop.fleet.journal.JournalUnavailableException;
 import io.github.backstop.fleet.journal.MessageKey;
 import io.github.backstop.port.failure.IdSearch;
 import io.github.backstop.port.management.ScannedMessage;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -20,6 +21,8 @@ final class ExceptionSearch {
     private final Journal journal;
     private final String wanted;
     private final boolean limited;
+    /** Whether the journal has a failure, for each id that was asked for. */
+    private final Map<String, Boolean> failedIds = new HashMap<>();
     private Map<MessageKey, JournalEntry> causes = Map.of();
     private boolean incomplete;
 
@@ -28,6 +31,10 @@ final class ExceptionSearch {
         this.journal = journal;
         this.wanted = text.toLowerCase(Locale.ROOT);
         this.limited = limited;
+    }
+
+    boolean isLimited() {
+        return limited;
     }
 
     /** Call it for each batch, before {@link #matches}. */
@@ -51,6 +58,20 @@ final class ExceptionSearch {
     boolean matches(ScannedMessage message) {
         JournalEntry cause = causes.get(MessageKey.of(message));
         return cause != null && (IdSearch.matches(cause.messageId(), wanted) || stored(message).anyMatch(this::isIn));
+    }
+
+    /** Returns whether the journal knows failures under the message's id, but only those of another message. */
+    boolean onlyTwinHasFailed(ScannedMessage message) {
+        if (incomplete || causes.containsKey(MessageKey.of(message))) {
+            return false;
+        }
+        try {
+            return failedIds.computeIfAbsent(message.messageId(),
+                    id -> !journal.causes(List.of(new MessageKey(id, ""))).isEmpty());
+        } catch (JournalUnavailableException down) {
+            incomplete = true;
+            return false;
+        }
     }
 
     /** For the exception that a port remembers, which the journal may lack. */

@@ -26,8 +26,7 @@ final class InputPass extends QueuePass {
     void examine(List<ScannedMessage> batch) {
         boolean hidden = ports.stream().anyMatch(port -> Privacy.ofThisServer().hides(port.name()));
         for (ScannedMessage message : batch) {
-            // Behind a wrapped adapter, a resent copy reports its original's id, and has its own as its name.
-            String id = reader.route().wrapped() ? message.name() : IdSearch.whole(message.name());
+            String id = idAtPorts(message);
             List<String> failures = ports.stream().map(port -> port.failure(id)).filter(text -> !text.isEmpty())
                     .toList();
             if (!failures.isEmpty()) {
@@ -40,5 +39,16 @@ final class InputPass extends QueuePass {
                 leaveOut(message);
             }
         }
+    }
+
+    /** A port reports its failures by MsgId alone. A healthy twin keeps its long id, by which no port knows it. */
+    private String idAtPorts(ScannedMessage message) {
+        // Behind a wrapped adapter, a resent copy reports its original's id, and has its own as its name.
+        if (reader.route().wrapped()) {
+            return message.name();
+        }
+        String id = IdSearch.whole(message.name());
+        boolean reported = ports.stream().anyMatch(port -> !port.failure(id).isEmpty());
+        return reported && search.exceptions().onlyTwinHasFailed(message) ? message.name() : id;
     }
 }

@@ -83,7 +83,7 @@ abstract class QueuePass {
         ExceptionSearch exceptions = search.exceptions();
         boolean inMessage = hidden ? IdSearch.matches(message.name(), search.content().text())
                 : message.matches() && !exceptions.wouldReveal(message);
-        return inMessage || exceptions.matches(message);
+        return inMessage || search.namesByEarlierId(message) || exceptions.matches(message);
     }
 
     void found(SearchHit hit) {
