@@ -101,8 +101,8 @@ class FleetWaitingTest extends FleetIncident {
                 POSTGRES.cut("one", false);
             }
 
-            await().until(() -> two.fleet.view().answering() == 2 && !two.fleet.view().ports().isEmpty());
-            assertThat(two.send("POST /erase-history?id=" + id)).startsWith("200");
+            // The view cannot tell when it is back, because it may date from before the silence.
+            await().untilAsserted(() -> assertThat(two.send("POST /erase-history?id=" + id)).startsWith("200"));
             assertThat(new Ports(one.mbeans()).waiting("LP.ORDERS").first()).asString().doesNotContain("sold out");
         }
     }

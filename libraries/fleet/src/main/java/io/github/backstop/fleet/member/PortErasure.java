@@ -38,6 +38,8 @@ public record PortErasure(boolean known, List<String> leftOut) {
                 if (one.server().answers()) {
                     answers.put(port + " on " + one.server().name(),
                             survey.ask(one.server(), port, "memory", PortQuestion.erase(messageId)));
+                } else if (one.server().presence() == FleetServer.Presence.GONE && answered(view, one.server())) {
+                    leftOut.add("the ports on " + one.server().name());
                 }
             }
         });
@@ -53,5 +55,10 @@ public record PortErasure(boolean known, List<String> leftOut) {
             }
         }
         return new PortErasure(known, leftOut);
+    }
+
+    /** The view is some seconds old, so a server may have fallen silent since. */
+    private static boolean answered(FleetView view, FleetServer server) {
+        return view.servers().stream().anyMatch(earlier -> earlier.id().equals(server.id()) && earlier.answers());
     }
 }
