@@ -10,6 +10,7 @@ import io.github.backstop.console.failures.service.FailureServices;
 import io.github.backstop.fleet.journal.HistoryQuery;
 import io.github.backstop.fleet.journal.Journal;
 import io.github.backstop.fleet.journal.JournalEntry;
+import io.github.backstop.fleet.member.TestServer;
 import io.github.backstop.fleet.queues.Action;
 import io.github.backstop.fleet.queues.ListenerPortMXBean;
 import io.github.backstop.port.failure.FailedDelivery;
@@ -126,8 +127,27 @@ class WrappedResendTest {
         }
     }
 
+    @Test
+    void aSearchForAnIdSaysThatItCannotFollowAResend(@TempDir Path directory) throws Exception {
+        MBeanServer jmx = MBeanServerFactory.newMBeanServer();
+        jmx.registerMBean(new StandardMBean(new WrappedPort(0, ""), NamedPort.class, true),
+                new ObjectName("io.github.backstop:type=ListenerPort,name=\"LP\""));
+        try (Journal journal = Journal.inDirectory(directory, jmx);
+                TestServer console = new TestServer(jmx, journal, directory)) {
+            assertThat(List.of("ID:7", "NO-ID:7-0")).allSatisfy(id -> assertThat(ScatteredOrder
+                    .search(console, "", id, Incident.OPERATOR).unread()).anyMatch(gap -> gap.contains("resent")));
+            assertThat(ScatteredOrder.search(console, "", "ORD-7", Incident.OPERATOR).unread())
+                    .noneMatch(gap -> gap.contains("resent"));
+        }
+    }
+
+    /** The fleet lists a port by its name. */
+    public interface NamedPort extends ListenerPortMXBean {
+        String getName();
+    }
+
     /** Has 30 backed-out messages, and processes each resent one at once. */
-    private static final class WrappedPort implements ListenerPortMXBean {
+    private static final class WrappedPort implements NamedPort {
         private final List<String> backedOut =
                 new CopyOnWriteArrayList<>(IntStream.range(0, 30).mapToObj(i -> "ID:" + (100 + i)).toList());
         private final Map<String, String> firstIds = new HashMap<>();
@@ -137,6 +157,11 @@ class WrappedResendTest {
         WrappedPort(int failing, String restart) {
             this.failing = failing;
             this.restart = restart;
+        }
+
+        @Override
+        public String getName() {
+            return "LP";
         }
 
         @Override

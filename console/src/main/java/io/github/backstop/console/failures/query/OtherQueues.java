@@ -25,11 +25,13 @@ import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /** The input and trash queues of one search. Only that search's thread uses it. */
 final class OtherQueues implements AutoCloseable {
     /** A deeper input queue is read last, so that a backlog delays no other hit. */
     private static final int SHALLOW = 1000;
+    private static final Pattern ID = Pattern.compile("(?i)\\s*(NO-)?ID:");
 
     /** What it takes to find and read these queues. */
     record Services(Fleet fleet, PortDirectory ports, Indexer indexer, Journal journal, TrashContents trash) {
@@ -106,6 +108,10 @@ final class OtherQueues implements AutoCloseable {
             search.unread("The privacy file hides " + port.name() + ", so no body or property of it was searched.");
         }
         List<PortRoute> routes = services.ports().routes(port.name());
+        if (routes.stream().anyMatch(PortRoute::wrapped) && ID.matcher(search.content().text()).lookingAt()) {
+            search.unread("Behind a wrapped adapter, an id does not find a message that has since been resent and "
+                    + "moved again. Search for its content.");
+        }
         if (port.servers() > 1 && !routes.get(0).topic().isEmpty()) {
             nameOtherSubscriptions(port.name(), routes.get(0).input());
         }
