@@ -18,6 +18,13 @@ place() {
   fi
 }
 
+# Liberty can report its start before that of its applications. A user may keep the logs elsewhere.
+console_has_loaded() {
+  [ -f "$log" ] || return 0
+  ! grep -qE 'CWWKZ00(0[24]E|12I).*backstop.*-no-rar' "$log" || fail "the console does not start; see $log"
+  grep -q 'CWWKZ0001I.*backstop.*-no-rar' "$log"
+}
+
 check_output liberty-server.xml
 mkdir -p "$(dirname "$1")"
 [ -d "$1" ] || mkdir -m 700 "$1"
@@ -46,3 +53,5 @@ for part in apps drivers; do
   [ ! -d "$output/$part" ] || cp -R "$output/$part" "$directory"
 done
 liberty start --clean
+log=$directory/logs/messages.log
+wait_until console_has_loaded "the console does not start; see $log"

@@ -16,8 +16,9 @@ class LibertySixStepsIT extends SixStepsContract {
     }
 
     @Override
-    void runTheScript() throws IOException {
+    void runTheScript() throws IOException, InterruptedException {
         runAndCheckSockets(migrated.script("liberty").replace("wlp/", "liberty/"), "liberty");
+        shop.console(httpPort).run("ports");
     }
 
     @Override

@@ -148,6 +148,19 @@ class InstallScriptTest {
         assertThat(domain.home().resolve("wlp/usr/servers/shop").toFile().list()).containsOnly("server.xml");
     }
 
+    @Test
+    void aConsoleThatLibertyCannotStartIsAFailure() throws Exception {
+        for (String file : List.of("out/liberty-console.xml", "out/liberty-jvm.options", "deploy/backstop.rar",
+                "deploy/backstop-no-rar.ear")) {
+            domain.append(file, "");
+        }
+        assertThat(domain.append("wlp/bin/server", "#!/bin/sh\n").toFile().setExecutable(true)).isTrue();
+        domain.append("wlp/usr/servers/shop/logs/messages.log",
+                "CWWKZ0002E: An exception occurred while starting the application backstop-no-rar.\n");
+
+        assertThat(install("liberty wlp/usr/servers/shop", 1)).contains("the console does not start");
+    }
+
     /** The scripted domain lists the same applications at each run, and never the console. */
     private List<String> changesOfTheNextRun() throws Exception {
         Files.delete(domain.home().resolve("commands"));
