@@ -110,6 +110,15 @@ class InstallationTest {
     }
 
     @Test
+    void aCellsLibertyTrustsWhatTheJvmTrusts() throws Exception {
+        TestCell cell = new TestCell(directory);
+        cell.migrate();
+
+        assertThat(cell.written("liberty-console.xml"))
+                .contains("<ssl id=\"defaultSSLConfig\" trustDefaultCerts=\"true\"/>");
+    }
+
+    @Test
     void libertyGetsThreadsForManyApplicationsWithCdi() throws Exception {
         TestInput input = new TestInput(directory);
         List<Object> options = new ArrayList<>();

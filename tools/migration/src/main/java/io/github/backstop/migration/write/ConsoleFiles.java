@@ -37,6 +37,10 @@ final class ConsoleFiles {
         XmlWriter xml = new XmlWriter().open("server").open("featureManager");
         LibertyFeatures.ofConsole(plan.namespace()).forEach(feature -> xml.text("feature", feature));
         xml.close().empty("enterpriseApplication", Map.of("location", "${server.config.dir}/" + archive));
+        // With a key store, Liberty would trust no webhook on https. An old Liberty keeps its own trust.
+        if (plan.origin().liberty().elements().isEmpty()) {
+            xml.empty("ssl", new TreeMap<>(Map.of("id", "defaultSSLConfig", "trustDefaultCerts", "true")));
+        }
         // Liberty uses neither of two registries
         if (plan.origin().liberty().elements().stream().anyMatch(element ->
                 element.name().matches("\\w+Registry|quickStartSecurity|federatedRepository"))) {
