@@ -224,7 +224,7 @@ class FleetTest {
 
         await().untilAsserted(() -> assertThat(one.overview()).contains("data-port=\"refunds\"", "Q.refunds"));
         assertThat(one.page("refunds")).contains("Stop on two", "port/messages?name=refunds");
-        assertThat(one.send("POST /jobs/resend?group=g")).startsWith("409").contains("--fleet");
+        assertThat(one.send("POST /jobs/resend?group=g")).startsWith("409").contains("scope=fleet");
         assertThat(one.send("POST /ports/refunds/stop?scope=server")).startsWith("404")
                 .contains("it is on two. Name a server");
         assertThat(two.state("refunds")).isEqualTo("STARTED");
