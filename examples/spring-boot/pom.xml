@@ -13,7 +13,7 @@
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <spring-boot.version>4.2.0</spring-boot.version>
-    <backstop.version>0.13.0</backstop.version>
+    <backstop.version>0.14.0</backstop.version>
     <postgresql.version>42.7.15</postgresql.version>
     <excludedGroups>spring</excludedGroups>
   </properties>
