@@ -25,25 +25,22 @@ public final class DurableFiles {
      * @param draft in the file's directory, and used by nobody else. If it exists, the file gets its permissions.
      */
     public static void write(Path file, Path draft, Content content) throws IOException {
-        try {
-            try (OutputStream out = new FileOutputStream(draft.toFile())) {
-                content.writeTo(out);
-            }
-            replace(file, draft);
-        } finally {
-            if (Files.isRegularFile(draft)) { // a full disk lets it be created, but not written
-                draft.toFile().delete();
-            }
-        }
+        place(file, draft, content);
+        syncParent(file);
+    }
+
+    /**
+     * For a transaction's decision, whose loss can lose its work. Unlike {@link #write}, it also throws if the file is
+     * in place, but its directory could not be synced.
+     */
+    public static void writeStrictly(Path file, Path draft, Content content) throws IOException {
+        place(file, draft, content);
+        forceParent(file);
     }
 
     /** The second half of {@link #write}, for a draft that is complete. */
     public static void replace(Path file, Path draft) throws IOException {
-        // not a channel: that would fail on an interrupted thread
-        try (FileOutputStream out = new FileOutputStream(draft.toFile(), true)) {
-            out.getFD().sync();
-        }
-        Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
+        move(draft, file);
         syncParent(file);
     }
 
@@ -56,13 +53,43 @@ public final class DurableFiles {
         }
     }
 
-    /** Returns when the entry of this file in its directory is on disk. */
+    /** Puts the entry of this file in its directory on disk, if the file system can. */
     public static void syncParent(Path file) {
+        try {
+            forceParent(file);
+        } catch (IOException unsupported) {
+            // some network file systems cannot sync a directory, and Java does not tell that from a failure
+        }
+    }
+
+    private static void place(Path file, Path draft, Content content) throws IOException {
+        try {
+            try (OutputStream out = new FileOutputStream(draft.toFile())) {
+                content.writeTo(out);
+            }
+            move(draft, file);
+        } finally {
+            if (Files.isRegularFile(draft)) { // a full disk lets it be created, but not written
+                draft.toFile().delete();
+            }
+        }
+    }
+
+    private static void move(Path draft, Path file) throws IOException {
+        // not a channel: that would fail on an interrupted thread
+        try (FileOutputStream out = new FileOutputStream(draft.toFile(), true)) {
+            out.getFD().sync();
+        }
+        Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
+    }
+
+    private static void forceParent(Path file) throws IOException {
+        if (!file.getFileSystem().supportedFileAttributeViews().contains("posix")) {
+            return; // Windows cannot open a directory
+        }
         boolean interrupted = Thread.interrupted();
         try (FileChannel channel = FileChannel.open(file.toAbsolutePath().getParent(), StandardOpenOption.READ)) {
             channel.force(true);
-        } catch (IOException unsupported) {
-            // Windows cannot open a directory, and some network file systems cannot sync one
         } finally {
             if (interrupted) {
                 Thread.currentThread().interrupt();

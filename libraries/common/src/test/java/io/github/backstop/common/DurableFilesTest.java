@@ -52,6 +52,22 @@ class DurableFilesTest {
     }
 
     @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "it cannot sync a directory")
+    void onlyAStrictWriteReportsADirectoryThatWasNotSynced() throws IOException {
+        assertThatIOException().isThrownBy(() -> DurableFiles.writeStrictly(unsyncable("a"), draft, out -> { }));
+        DurableFiles.writeStrictly(file, draft, out -> out.write('n'));
+        DurableFiles.write(unsyncable("b"), draft, out -> out.write('n'));
+
+        assertThat(file).hasContent("n");
+        assertThat(directory.resolve("b")).hasContent("n");
+    }
+
+    /** The file replaces the link that leads to its directory. Permissions would not keep root out. */
+    private Path unsyncable(String name) throws IOException {
+        return Files.createSymbolicLink(directory.resolve(name), directory).resolve(name).resolve(name);
+    }
+
+    @Test
     @DisabledOnOs(value = OS.WINDOWS, disabledReason = "it has no POSIX permissions")
     void aPrivateDraftMakesAPrivateFile() throws IOException {
         DurableFiles.write(file, Files.createTempFile(directory, "", ".tmp"), out -> out.write('n'));

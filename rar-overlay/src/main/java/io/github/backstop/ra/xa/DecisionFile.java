@@ -78,7 +78,8 @@ final class DecisionFile {
             values.put("prepared", "false");
         }
         DurableFiles.createDirectories(directory);
-        DurableFiles.write(directory.resolve(name(decision.branch())), Files.createTempFile(directory, "draft", ".tmp"),
+        DurableFiles.writeStrictly(directory.resolve(name(decision.branch())),
+                Files.createTempFile(directory, "draft", ".tmp"),
                 out -> values.store(new OutputStreamWriter(out, StandardCharsets.UTF_8),
                         "Backstop deletes this file when the queue manager has confirmed the outcome."));
     }
