@@ -97,6 +97,6 @@ class MainTest {
         assertThat(run(CELLS.resolve("single").toString(), file.toString())).isOne();
         assertThat(err.toString(StandardCharsets.UTF_8).lines()).satisfiesExactly(
                 line -> assertThat(line).startsWith("BSTP0523E").contains("not a WebSphere cell"),
-                line -> assertThat(line).startsWith("BSTP0524E"));
+                line -> assertThat(line).startsWith("BSTP0524E").doesNotContain("Exception"));
     }
 }

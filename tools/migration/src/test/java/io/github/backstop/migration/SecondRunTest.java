@@ -36,7 +36,7 @@ class SecondRunTest {
         TestCell.Run run = cell.run(cell.profile, PROFILE);
 
         assertThat(run.exit()).isOne();
-        assertThat(run.err()).contains("BSTP0524E", "[" + name + "]");
+        assertThat(run.err()).contains("BSTP0524E", "[" + name + "]").doesNotContain("Exception");
         assertThat(server.resolve(name)).hasContent("mine");
         assertThat(cell.written("report.txt")).isEqualTo(report);
 

@@ -59,7 +59,7 @@ final class CliScript {
             script.command(command.toString(), start);
         } catch (IOException e) {
             throw new UnreadableCellException(e instanceof TextFileException ? e.getMessage() : file
-                    + ": cannot be read: " + e);
+                    + ": cannot be read: " + FileFailure.text(e));
         }
         return script.model;
     }

@@ -23,7 +23,7 @@ public final class Descriptor {
             Limits.checkSize(shown, Files.size(file), Limits.FILE_BYTES);
             return new Descriptor(shown, Limits.read(shown, in));
         } catch (IOException e) {
-            throw new UnreadableCellException(shown + ": cannot be read: " + e);
+            throw new UnreadableCellException(shown + ": cannot be read: " + FileFailure.text(e));
         }
     }
 

@@ -79,7 +79,7 @@ final class Inputs {
         try (InputStream in = Files.newInputStream(file)) {
             return FileText.of(file.toString(), in.readNBytes(SNIFFED_BYTES));
         } catch (IOException e) {
-            throw new UnreadableCellException(file + ": cannot be read: " + e);
+            throw new UnreadableCellException(file + ": cannot be read: " + FileFailure.text(e));
         }
     }
 

@@ -35,7 +35,7 @@ final class Limits {
             try {
                 bytes += Files.size(file);
             } catch (IOException e) {
-                throw new UnreadableCellException(file + ": cannot be read: " + e);
+                throw new UnreadableCellException(file + ": cannot be read: " + FileFailure.text(e));
             }
             checkCount(shown, ++files, 1000, "included files");
             if (bytes > FILE_BYTES) {
