@@ -69,10 +69,7 @@ wait_until() {
 
 # Saves the variables in the file of Liberty or WildFly. The second argument names one to leave out.
 save_settings() {
-  for name in $names; do
-    export_line "$name"
-  done | grep -v "^export ${2:-}=" > "$work/secrets.env" || return 0
-  sh setup/production/save-settings.sh "$1" "$work/secrets.env"
+  [ "$names" = "${2:-}" ] || sh setup/production/save-settings.sh "$1" "$settings" "${2:-}"
 }
 
 [ $# -ge 2 ] || usage

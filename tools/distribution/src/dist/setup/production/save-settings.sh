@@ -12,7 +12,7 @@ fail() {
   exit 1
 }
 
-[ $# -eq 1 ] || [ $# -eq 2 ] || fail "usage: sh setup/production/save-settings.sh FILE [SETTINGS]"
+[ $# -ge 1 ] && [ $# -le 3 ] || fail "usage: sh setup/production/save-settings.sh FILE [SETTINGS [NAME_TO_LEAVE_OUT]]"
 [ -f setup/production/internal/settings-file.sh ] || fail "run it from the distribution's directory"
 settings=${2:-setup/production/settings.sh}
 [ -f "$settings" ] || fail "$settings is missing"
@@ -32,7 +32,7 @@ markers=$(printf '%s\n' "$before" | grep -F -e "$begin" -e "$end" | tr -d '\r\n'
 [ -z "$markers" ] || [ "$markers" = "$begin$end" ] ||
   fail "$file has lost a comment that encloses the values from settings.sh; delete those values and the other comment"
 
-names=$(setting_names) || fail "$settings sets no variable"
+names=$(setting_names | grep -vxF -- "${3:-}") || fail "$settings sets no variable"
 
 # Liberty takes a value literally, with any quotes, unless this comment makes it run the file as a script.
 literal=false

@@ -149,16 +149,28 @@ class InstallScriptTest {
     }
 
     @Test
+    void theAdviceNamesTheUsersOwnSecrets() throws Exception {
+        addLiberty();
+
+        assertThat(domain.shell("MQ_OTHER=1 sh setup/production/install.sh out liberty wlp/usr/servers/shop", 0))
+                .containsPattern("MQ_OTHER is not saved.* set it in .*/my downloads/out/secrets.env");
+    }
+
+    @Test
     void aConsoleThatLibertyCannotStartIsAFailure() throws Exception {
+        addLiberty();
+        domain.append("wlp/usr/servers/shop/logs/messages.log",
+                "CWWKZ0002E: An exception occurred while starting the application backstop-no-rar.\n");
+
+        assertThat(install("liberty wlp/usr/servers/shop", 1)).contains("the console does not start");
+    }
+
+    private void addLiberty() throws IOException {
         for (String file : List.of("out/liberty-console.xml", "out/liberty-jvm.options", "deploy/backstop.rar",
                 "deploy/backstop-no-rar.ear")) {
             domain.append(file, "");
         }
         assertThat(domain.append("wlp/bin/server", "#!/bin/sh\n").toFile().setExecutable(true)).isTrue();
-        domain.append("wlp/usr/servers/shop/logs/messages.log",
-                "CWWKZ0002E: An exception occurred while starting the application backstop-no-rar.\n");
-
-        assertThat(install("liberty wlp/usr/servers/shop", 1)).contains("the console does not start");
     }
 
     /** The scripted domain lists the same applications at each run, and never the console. */

@@ -1,0 +1,1 @@
+asadmin deploy backstop-no-rar.ear
