@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.function.IntFunction;
 import java.util.function.Predicate;
 import org.h2.mvstore.MVMap;
 
@@ -25,6 +26,8 @@ final class Timeline {
     private static final int PREFIX_DIGITS = 8;
     private static final int TIME_DIGITS = 16;
     private static final String END = "~";
+    /** Reading a row costs as much as walking over about this many keys. */
+    private static final int KEYS_PER_ROW = 20;
     private static final Instant LATEST = Instant.ofEpochMilli(Long.MAX_VALUE);
 
     /** The positions from {@code from} up to but excluding {@code to}. */
@@ -34,6 +37,10 @@ final class Timeline {
         static Range of(IndexFilter filter) {
             return new Range(filter.from().map(Timeline::digits).orElse(""),
                     filter.to().map(Timeline::digits).orElse(END));
+        }
+
+        boolean contains(String position) {
+            return from.compareTo(position) <= 0 && position.compareTo(to) < 0;
         }
 
         Range before(String position) {
@@ -48,11 +55,14 @@ final class Timeline {
     private final MVMap<String, Boolean> keys;
     private final Map<Bucket, String> prefixes = new HashMap<>();
     private final Function<FailedMessage, Optional<Instant>> timeOf;
+    private final IntFunction<Optional<IndexedMessage>> rows;
     private int nextPrefix;
 
     /** @param timeOf is empty for a message that is to be left out */
-    Timeline(MVMap<String, Boolean> keys, Function<FailedMessage, Optional<Instant>> timeOf) {
+    Timeline(MVMap<String, Boolean> keys, Function<FailedMessage, Optional<Instant>> timeOf,
+            IntFunction<Optional<IndexedMessage>> rows) {
         this.keys = keys;
+        this.rows = rows;
         this.timeOf = timeOf;
     }
 
@@ -113,15 +123,27 @@ final class Timeline {
         return List.copyOf(best);
     }
 
-    /** Goes on to the next bucket when the visitor returns false. */
+    /** A running search is asked for its few hits again and again, so they must not cost a walk over all keys. */
     private void visit(IndexFilter filter, Range range, boolean reverse, Predicate<String> visitor) {
+        Optional<BitSet> few = filter.numbers().filter(wanted -> wanted.cardinality() <= keys.size() / KEYS_PER_ROW);
+        if (few.isPresent()) {
+            few.get().stream().mapToObj(rows).flatMap(Optional::stream)
+                    .filter(row -> filter.buckets().test(Bucket.of(row))).map(this::position).flatMap(Optional::stream)
+                    .filter(range::contains).forEach(visitor::test);
+        } else {
+            walk(filter, range, reverse, visitor);
+        }
+    }
+
+    /** Goes on to the next bucket when the visitor returns false. */
+    private void walk(IndexFilter filter, Range range, boolean reverse, Predicate<String> visitor) {
         for (Bucket bucket : buckets().stream().filter(filter.buckets()).toList()) {
             String prefix = prefixes.get(bucket);
             Iterator<String> cursor = reverse ? keys.keyIteratorReverse(keys.lowerKey(prefix + range.to()))
                     : keys.keyIterator(prefix + range.from());
             for (long left = count(bucket, range); left > 0; left--) {
                 String position = cursor.next().substring(PREFIX_DIGITS);
-                if (filter.numbers().map(rows -> rows.get(number(position))).orElse(true) && !visitor.test(position)) {
+                if (filter.numbers().map(some -> some.get(number(position))).orElse(true) && !visitor.test(position)) {
                     break;
                 }
             }
