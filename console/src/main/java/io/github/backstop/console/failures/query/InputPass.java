@@ -11,6 +11,10 @@ import java.util.Set;
 
 /** Searches an input queue, which several ports may share. */
 final class InputPass extends QueuePass {
+    /** The id by which the ports know a message, and the exceptions that they remember of it. */
+    private record AtPorts(String id, List<String> failures) {
+    }
+
     private final List<InputPort> ports;
     private final Set<String> failedAndSeen;
 
@@ -26,13 +30,12 @@ final class InputPass extends QueuePass {
     void examine(List<ScannedMessage> batch) {
         boolean hidden = ports.stream().anyMatch(port -> Privacy.ofThisServer().hides(port.name()));
         for (ScannedMessage message : batch) {
-            String id = idAtPorts(message);
-            List<String> failures = ports.stream().map(port -> port.failure(id)).filter(text -> !text.isEmpty())
-                    .toList();
-            if (!failures.isEmpty()) {
+            AtPorts known = atPorts(message);
+            String id = known.id();
+            if (!known.failures().isEmpty()) {
                 failedAndSeen.add(id);
             }
-            if (matches(message, hidden) || failures.stream().anyMatch(search.exceptions()::matchesChain)) {
+            if (matches(message, hidden) || known.failures().stream().anyMatch(search.exceptions()::matchesChain)) {
                 InputPort port = ports.stream().filter(one -> one.hasFailedOn(id)).findFirst().orElse(ports.get(0));
                 found(port.hit(reader, message.name(), id, expiry(message)));
             } else if (message.unsearched() && !hidden) {
@@ -42,13 +45,17 @@ final class InputPass extends QueuePass {
     }
 
     /** A port reports its failures by MsgId alone. A healthy twin keeps its long id, by which no port knows it. */
-    private String idAtPorts(ScannedMessage message) {
+    private AtPorts atPorts(ScannedMessage message) {
         // Behind a wrapped adapter, a resent copy reports its original's id, and has its own as its name.
         if (reader.route().wrapped()) {
-            return message.name();
+            return ask(message.name());
         }
-        String id = IdSearch.whole(message.name());
-        boolean reported = ports.stream().anyMatch(port -> !port.failure(id).isEmpty());
-        return reported && search.exceptions().onlyTwinHasFailed(message) ? message.name() : id;
+        AtPorts byMsgId = ask(IdSearch.whole(message.name()));
+        return !byMsgId.failures().isEmpty() && search.exceptions().onlyTwinHasFailed(message) ? ask(message.name())
+                : byMsgId;
+    }
+
+    private AtPorts ask(String id) {
+        return new AtPorts(id, ports.stream().map(port -> port.failure(id)).filter(text -> !text.isEmpty()).toList());
     }
 }
