@@ -109,6 +109,15 @@ class AllQueuesSearchTest extends Incident {
     }
 
     @Test
+    void blanksAroundAPastedTextAreIgnored() throws Exception {
+        stoppedPort("ORDERS");
+        sender.put("ORDERS", Sender.text("ORD-1"));
+
+        assertThat(search(" ORD-1 ").others()).hasSize(1);
+        await().untilAsserted(() -> assertThat(console.text("/search?text=ORD-1%20")).contains("WAITING"));
+    }
+
+    @Test
     void itSaysNoneOnlyIfItHasReadEverything() throws Exception {
         stoppedPort("ORDERS");
         stoppedPort("OTHER"); // has no trash queue

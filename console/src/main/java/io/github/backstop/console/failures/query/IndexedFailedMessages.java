@@ -161,7 +161,8 @@ public final class IndexedFailedMessages implements FailedMessages {
         if (text.isBlank()) {
             throw new IllegalArgumentException("Give a text to search for.");
         }
-        MessageQuery query = MessageQuery.of(port, "").withContent("", "", text).inFleet(true);
+        // A pasted text often has a blank at its end. A job's text keeps it, or the job would select more.
+        MessageQuery query = MessageQuery.of(port, "").withContent("", "", text.strip()).inFleet(true);
         return page(query, cursor, size, () -> searches.ofAllQueues(fleet, query, requester,
                 () -> selector.filter(query), known -> !cursor.isEmpty() || (known.isRecent() && !known.wasShown())));
     }
