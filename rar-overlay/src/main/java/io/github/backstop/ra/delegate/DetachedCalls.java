@@ -15,13 +15,19 @@ import java.util.concurrent.atomic.AtomicBoolean;
  * Calls of a provider on a thread of the server, for whoever waits. The caller's own may be in a transaction, which
  * sessions would then be part of, and it may wait for a provider that does not answer.
  *
- * @param longest that a caller waits
+ * @param longest that a caller waits for a provider that is silent
  */
 record DetachedCalls(PortWork work, Duration longest) {
 
     /** Whether a call may still change something: either it does, or its caller has given it up. */
     static final class Fate {
         private final AtomicBoolean decided = new AtomicBoolean();
+        private final AtomicBoolean answered = new AtomicBoolean();
+
+        /** Keeps the caller waiting: a queue of large messages can take any time to read. */
+        void answered() {
+            answered.set(true);
+        }
 
         /** Asked once, at once before the change. @throws MessageRefusedException if nobody waits any more */
         void decide() {
@@ -53,15 +59,20 @@ record DetachedCalls(PortWork work, Duration longest) {
 
     private <T> T await(CompletableFuture<T> result, Fate fate) {
         try {
-            try {
-                return result.get(longest.toMillis(), TimeUnit.MILLISECONDS);
-            } catch (TimeoutException e) {
-                if (fate.giveUp()) {
-                    throw new MessageRefusedException("the provider has not answered for " + longest.toSeconds()
-                            + " s, and nothing was changed; try again when it can be reached");
+            while (true) {
+                try {
+                    return result.get(longest.toMillis(), TimeUnit.MILLISECONDS);
+                } catch (TimeoutException e) {
+                    if (!fate.answered.getAndSet(false)) {
+                        break;
+                    }
                 }
-                return result.get(longest.toMillis(), TimeUnit.MILLISECONDS);
             }
+            if (fate.giveUp()) {
+                throw new MessageRefusedException("the provider has not answered for " + longest.toSeconds()
+                        + " s, and nothing was changed; try again when it can be reached");
+            }
+            return result.get(longest.toMillis(), TimeUnit.MILLISECONDS);
         } catch (TimeoutException e) {
             throw new MessageRefusedException("the provider does not say whether it was done; look at the queues");
         } catch (ExecutionException e) {

@@ -4,6 +4,7 @@ package io.github.backstop.ra.delegate;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
+import static org.awaitility.Awaitility.await;
 
 import io.github.backstop.port.message.MessageRefusedException;
 import java.time.Duration;
@@ -47,6 +48,21 @@ class DetachedCallsTest {
 
         answers.countDown();
         assertThat(late.get(60, TimeUnit.SECONDS)).isInstanceOf(MessageRefusedException.class);
+    }
+
+    @Test
+    void aCallGoesOnWhileTheProviderAnswers() {
+        Duration longest = Duration.ofSeconds(1);
+
+        String result = calls(longest).call(fate -> {
+            await().during(longest.plusMillis(200)).until(() -> {
+                fate.answered();
+                return true;
+            });
+            return "done";
+        });
+
+        assertThat(result).isEqualTo("done");
     }
 
     @Test

@@ -37,7 +37,7 @@ class JmsPlaceTest {
     }
 
     private QueueDepth depth(int most) throws Exception {
-        return new JmsPlace("BOQ", null).depth(MessagePlace.BACKOUT, session(), most);
+        return new JmsPlace("BOQ", null).depth(MessagePlace.BACKOUT, session(), most, new DetachedCalls.Fate());
     }
 
     @Test

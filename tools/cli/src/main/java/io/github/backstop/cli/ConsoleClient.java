@@ -60,8 +60,15 @@ final class ConsoleClient {
                 : send(change.header("X-Backstop-Token", session.json().getString("token")));
     }
 
+    /** Repeats a request that has done nothing yet. It needs no pause, because the console waits before it refuses. */
     private ConsoleAnswer send(HttpRequest.Builder request) throws IOException, InterruptedException {
-        return new ConsoleAnswer(http.send(request.build(), BodyHandlers.ofInputStream()), timeout);
+        while (true) {
+            ConsoleAnswer answer = new ConsoleAnswer(http.send(request.build(), BodyHandlers.ofInputStream()), timeout);
+            if (answer.status() != 409 || !answer.isRunning()) {
+                return answer;
+            }
+            answer.text();
+        }
     }
 
     private HttpRequest.Builder request(String path, boolean json) {

@@ -14,6 +14,7 @@ import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -298,6 +299,18 @@ class IncidentCommandsTest {
         command.environment().putAll(Map.of("LANG", "C", "LC_ALL", "C"));
 
         assertThat(command.start().getInputStream()).asString(StandardCharsets.UTF_8).contains("Привет 注文");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"resend-failed --port P, 1", "resend-failed a, 0", "export-failed --all, 1", "failed-message a, 0"})
+    void aRequestIsRepeatedWhileTheConsoleReadsTheQueues(String command, int listings) {
+        Reply reading = new Reply(409, "running", "The queues are still being read.");
+        replies.addAll(Collections.nCopies(listings, page(3)));
+        replies.addAll(List.of(reading, reading, new Reply(409, "", "No message matches.")));
+
+        assertThat(run(command)).isEqualTo(ExitCode.REFUSED);
+        assertThat(asked.subList(listings, asked.size())).hasSize(3).containsOnly(asked.get(listings));
+        assertThat(err.toString(StandardCharsets.UTF_8)).contains("No message matches.");
     }
 
     @Test

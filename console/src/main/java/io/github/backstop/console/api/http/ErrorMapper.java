@@ -3,6 +3,7 @@ package io.github.backstop.console.api.http;
 
 import io.github.backstop.console.api.model.Message;
 import io.github.backstop.console.failures.NoTrashException;
+import io.github.backstop.console.failures.StillReadingException;
 import io.github.backstop.console.log.ConsoleMessage;
 import io.github.backstop.console.pages.html.ViewServlet;
 import io.github.backstop.console.privacy.MaskedException;
@@ -61,6 +62,7 @@ public class ErrorMapper implements ExceptionMapper<RuntimeException> {
             ConsoleMessage.ACTION_REFUSED.log(caller, what, describe(failure));
         }
         return Response.fromResponse(answer(status, describe(failure, Audience.of(request))))
+                .header(ProgressHeaders.OUTCOME, failure instanceof StillReadingException ? "running" : null)
                 .header(ProgressHeaders.NO_TRASH, failure instanceof NoTrashException ? "true" : null).build();
     }
 

@@ -2,7 +2,7 @@
 package io.github.backstop.fleet.ports;
 
 /** A port did not do what the operator asked; the message is the port's own. */
-public final class PortRefusedException extends RuntimeException {
+public class PortRefusedException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;
 
