@@ -23,6 +23,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Properties;
 import java.util.Random;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
@@ -128,11 +129,36 @@ class WrappedResendTest {
     }
 
     @Test
-    void aSearchForAnIdSaysThatItCannotFollowAResend(@TempDir Path directory) throws Exception {
+    void anEarlierIdFindsAMessageThatWasResentAndMovedAgain(@TempDir Path directory) throws Exception {
+        MBeanServer jmx = MBeanServerFactory.newMBeanServer();
+        WrappedPort port = new WrappedPort(0, "");
+        port.firstIds.put("ID:100", "ID:9");
+        jmx.registerMBean(new StandardMBean(port, NamedPort.class, true),
+                new ObjectName("io.github.backstop:type=ListenerPort,name=\"LP\""));
+        JournalRecorder recorder = new JournalRecorder(() -> jmx);
+        recorder.copied("LP", "ID:7", "ID:8");
+        recorder.copied("LP", "ID:8", "ID:9");
+        recorder.failed("LP", "ORDERS", "shop.OrderBean",
+                new FailedDelivery("ID:9", 1, FailureCause.of(new IllegalStateException("sold out")), Instant.now()));
+        try (Journal journal = Journal.inDirectory(directory, jmx);
+                TestServer console = new TestServer(jmx, journal, directory)) {
+            await().until(journal::flush);
+
+            assertThat(List.of("ID:7", "ID:8")).allSatisfy(id -> assertThat(ScatteredOrder.hits(ScatteredOrder
+                    .search(console, "", id, Incident.OPERATOR))).filteredOn(hit -> hit.queue().equals("BOQ"))
+                    .extracting(SearchHit::id).containsExactly("ID:100"));
+        }
+    }
+
+    @Test
+    void withoutTheJournalASearchForAnIdSaysThatItCannotFollowAResend(@TempDir Path directory) throws Exception {
+        Properties disabled = new Properties();
+        disabled.putAll(Map.of("backstop.journal.enabled", "false", "backstop.journal.directory",
+                directory.toString()));
         MBeanServer jmx = MBeanServerFactory.newMBeanServer();
         jmx.registerMBean(new StandardMBean(new WrappedPort(0, ""), NamedPort.class, true),
                 new ObjectName("io.github.backstop:type=ListenerPort,name=\"LP\""));
-        try (Journal journal = Journal.inDirectory(directory, jmx);
+        try (Journal journal = Journal.start(disabled, jmx);
                 TestServer console = new TestServer(jmx, journal, directory)) {
             assertThat(List.of("ID:7", "NO-ID:7-0")).allSatisfy(id -> assertThat(ScatteredOrder
                     .search(console, "", id, Incident.OPERATOR).unread()).anyMatch(gap -> gap.contains("resent")));

@@ -2,6 +2,7 @@
 package io.github.backstop.ra.delegate;
 
 import io.github.backstop.formats.ReasonCode;
+import io.github.backstop.port.journal.JournalRecorder;
 import io.github.backstop.port.message.MessageRefusedException;
 import io.github.backstop.ra.support.AdapterMessage;
 import io.github.backstop.requeue.jms.AnsweredSend.UnansweredException;
@@ -19,6 +20,7 @@ import jakarta.jms.MessageConsumer;
 import jakarta.jms.Session;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.atomic.AtomicReference;
 
 /**
  * Takes one message from a queue, and sends a copy to another or lets it go, in one transaction of its own.
@@ -79,9 +81,11 @@ final class JmsTransfer {
      */
     String resend(LimitedFactory factory, Order order, String input, String configured, String failedOn)
             throws JMSException {
+        String failedAs;
         try (Opened opened = factory.open()) {
-            String origin = Objects.requireNonNullElse(order.from.only(opened.started(), order.messageId)
-                    .orElseThrow(order::notThere).getStringProperty(Origin.QUEUE), failedOn);
+            Message message = order.from.only(opened.started(), order.messageId).orElseThrow(order::notThere);
+            failedAs = message.getStringProperty(Origin.MESSAGE_ID);
+            String origin = Objects.requireNonNullElse(message.getStringProperty(Origin.QUEUE), failedOn);
             if (origin.isEmpty()) {
                 throw new MessageRefusedException("its origin is unknown, and another application may use "
                         + order.from.queue() + " too (resend-failed ID --origin PORT chooses one)");
@@ -92,6 +96,7 @@ final class JmsTransfer {
             }
         }
         transferOrRefuse(factory, order, input);
+        join(failedAs, order.messageId); // the console may not have seen it on this queue
         return "was sent again, from queue " + order.from.queue() + " to queue " + input + COPY;
     }
 
@@ -132,14 +137,23 @@ final class JmsTransfer {
 
     /** @param reason why it does not stay; 0: it says nothing of where it comes from */
     private void transfer(LimitedFactory factory, Order order, String to, int reason) throws JMSException {
+        AtomicReference<String> copy = new AtomicReference<>();
         inTransaction(factory, order, session -> {
             Message message = order.from.whole(session, order.messageId).orElseThrow(order::notThere);
-            String copy = send(session, message, to, reason == 0 ? Map.of() : new Origin(order.from.queue(), reason,
-                    facts.failures(message)).properties(message));
+            copy.set(send(session, message, to, reason == 0 ? Map.of() : new Origin(order.from.queue(), reason,
+                    facts.failures(message)).properties(message)));
             if (!session.getTransacted()) {
-                outside.requireHidden(factory, new JmsPlace(to, null), copy);
+                outside.requireHidden(factory, new JmsPlace(to, null), copy.get());
             }
         });
+        join(order.messageId, copy.get());
+    }
+
+    /** Gives both ids one history. An id that is missing would join different messages. */
+    private void join(String oldId, String newId) {
+        if (oldId != null && newId != null && !oldId.equals(JmsTraits.NO_ID)) {
+            JournalRecorder.OF_THIS_SERVER.copied(port, oldId, newId);
+        }
     }
 
     private interface Before {

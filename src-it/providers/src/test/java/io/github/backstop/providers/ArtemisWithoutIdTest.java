@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.github.backstop.ejb.MessageDisposition;
 import io.github.backstop.fleet.queues.QueueSession;
+import io.github.backstop.port.journal.JournalQueue;
 import io.github.backstop.port.management.ContentFilter;
 import io.github.backstop.port.management.ListenerPortMXBean;
 import io.github.backstop.port.management.ScannedMessage;
@@ -15,6 +16,7 @@ import io.github.backstop.port.management.Transfer.Action;
 import io.github.backstop.port.management.TransferResult;
 import io.github.backstop.ra.BackstopActivationSpec;
 import io.github.backstop.ra.server.TestBean;
+import java.lang.management.ManagementFactory;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -145,6 +147,35 @@ class ArtemisWithoutIdTest extends ArtemisSite {
         await().until(() -> calls.contains("good"));
         awaitDepth(BACKOUT, backedOut);
         awaitDepth("ORDERS", left);
+    }
+
+    @Test
+    void theJournalLearnsEachIdThatItGetsInTurn() throws Exception {
+        JournalQueue journal = new JournalQueue(ManagementFactory.getPlatformMBeanServer());
+        journal.take(JournalQueue.CAPACITY);
+        send("ORDERS", List.of(Samples.stomp("bad", "")));
+        ListenerPortMXBean port = deployStopped("ORDERS", FAILS);
+        String sent = onlyOn(port, "INPUT");
+        port.start();
+        String backedOut = onlyOn(port, "BACKOUT");
+        port.stop();
+        await().until(port::getState, "STOPPED"::equals);
+
+        port.handleMessage("resend", "BACKOUT", backedOut, "olga");
+        String resent = onlyOn(port, "INPUT");
+        port.handleMessage("skip", "INPUT", resent, "olga");
+        String skipped = onlyOn(port, "INPUT");
+        port.handleMessage("move", "INPUT", skipped, "olga");
+
+        assertThat(journal.take(JournalQueue.CAPACITY)).filteredOn(fields -> fields.contains("oldId"))
+                .extracting(fields -> List.of(fields.get(fields.indexOf("oldId") + 1),
+                        fields.get(fields.indexOf("messageId") + 1)))
+                .containsExactlyInAnyOrder(List.of(sent, backedOut), List.of(backedOut, resent),
+                        List.of(resent, skipped), List.of(skipped, onlyOn(port, "BACKOUT")));
+    }
+
+    private static String onlyOn(ListenerPortMXBean port, String place) {
+        return await().until(() -> port.scanMessages(place, List.of()), rows -> rows.size() == 1).get(0).messageId();
     }
 
     private static List<String> labels(ListenerPortMXBean port, String place) {

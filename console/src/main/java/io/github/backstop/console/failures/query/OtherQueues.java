@@ -6,6 +6,7 @@ import io.github.backstop.common.privacy.Privacy;
 import io.github.backstop.console.failures.index.Indexer;
 import io.github.backstop.console.retrying.RetryingMessages;
 import io.github.backstop.fleet.journal.Journal;
+import io.github.backstop.fleet.journal.JournalStatus;
 import io.github.backstop.fleet.journal.JournalUnavailableException;
 import io.github.backstop.fleet.member.Fleet;
 import io.github.backstop.fleet.member.FleetPort;
@@ -108,9 +109,11 @@ final class OtherQueues implements AutoCloseable {
             search.unread("The privacy file hides " + port.name() + ", so no body or property of it was searched.");
         }
         List<PortRoute> routes = services.ports().routes(port.name());
-        if (routes.stream().anyMatch(PortRoute::wrapped) && ID.matcher(search.content().text()).lookingAt()) {
-            search.unread("Behind a wrapped adapter, an id does not find a message that has since been resent and "
-                    + "moved again. Search for its content.");
+        JournalStatus journal = services.journal().status();
+        if (routes.stream().anyMatch(PortRoute::wrapped) && ID.matcher(search.content().text()).lookingAt()
+                && !(journal.recording() && journal.available())) {
+            search.unread("Without the journal, an id does not find a message that has since been resent. "
+                    + "Search for its content.");
         }
         if (port.servers() > 1 && !routes.get(0).topic().isEmpty()) {
             nameOtherSubscriptions(port.name(), routes.get(0).input());

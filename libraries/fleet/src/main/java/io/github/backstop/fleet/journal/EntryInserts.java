@@ -42,7 +42,12 @@ final class EntryInserts {
         }
         List<Object[]> rows = new ArrayList<>();
         Map<MessageKey, Integer> looping = new HashMap<>();
+        Map<String, String> oldByNewId = new HashMap<>();
         for (PendingEntry entry : batch.entries()) {
+            if (entry.isCopy()) {
+                oldByNewId.put(entry.get("messageId"), entry.get("oldId"));
+                continue;
+            }
             for (String messageId : entry.messageIds()) {
                 MessageKey key = new MessageKey(stored(messageId), key(entry, "fingerprint"));
                 rows.add(row(entry, key));
@@ -52,6 +57,7 @@ final class EntryInserts {
             }
         }
         Sql.batch(connection, INSERT, rows);
+        IdChanges.add(connection, oldByNewId);
         for (Map.Entry<MessageKey, Integer> message : looping.entrySet()) {
             MessageKey key = message.getKey();
             Sql.update(connection, "delete from backstop_entry where message_id = ? and kind = 'FAILURE' "

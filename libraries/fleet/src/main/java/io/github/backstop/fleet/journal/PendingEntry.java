@@ -44,13 +44,19 @@ record PendingEntry(List<String> fields) {
         }
         try {
             PendingEntry entry = new PendingEntry(fields);
-            boolean valid = Stream.of(JournalEntry.Kind.values()).map(Enum::name).anyMatch(entry.get("kind")::equals)
+            boolean valid = (entry.isCopy()
+                    || Stream.of(JournalEntry.Kind.values()).map(Enum::name).anyMatch(entry.get("kind")::equals))
                     && !entry.at().isBefore(Instant.EPOCH) && entry.at().isBefore(LAST_TIME)
                     && entry.deliveryCount() >= 0;
             return valid ? Optional.of(entry) : Optional.empty();
         } catch (RuntimeException malformed) {
             return Optional.empty();
         }
+    }
+
+    /** Returns whether it is no line of the history, but tells which id a message had before. */
+    boolean isCopy() {
+        return get("kind").equals("COPY");
     }
 
     Instant at() {

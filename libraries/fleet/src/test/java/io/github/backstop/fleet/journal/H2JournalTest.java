@@ -43,6 +43,16 @@ class H2JournalTest extends JournalContract {
     }
 
     @Test
+    void readsTheIdOfACopyFromASpool() throws IOException {
+        try (InputStream in = getClass().getResourceAsStream("copy.spool1")) {
+            Files.copy(in, directory.resolve("a.spool1"));
+        }
+
+        assertThat(console.deploy().texts()).isEmpty();
+        assertThat(console.journal.laterIds("ID:1")).containsExactly("ID:2");
+    }
+
+    @Test
     void leavesADamagedFileAsItIs() throws IOException {
         String garbage = "not a database ".repeat(1000);
         Path file = Files.writeString(directory.resolve("journal.mv.db"), garbage);

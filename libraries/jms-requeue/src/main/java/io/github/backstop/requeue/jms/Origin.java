@@ -16,7 +16,8 @@ import java.util.Map;
 public record Origin(String queue, int reason, int failures) {
     /** Property with the name of the queue that a message comes from. */
     public static final String QUEUE = "backstop_queue";
-    static final String MESSAGE_ID = "backstop_messageId";
+    /** Property with the id that it had there. */
+    public static final String MESSAGE_ID = "backstop_messageId";
     /** Property with the reason code for which it did not stay there. */
     public static final String REASON = "backstop_reason";
 

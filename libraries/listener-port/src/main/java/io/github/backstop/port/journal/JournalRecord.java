@@ -9,6 +9,7 @@ import io.github.backstop.port.failure.ExceptionChain;
 import io.github.backstop.port.failure.FailedDelivery;
 import io.github.backstop.port.failure.FailureSource;
 import io.github.backstop.port.failure.RootCauses;
+import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -61,6 +62,11 @@ record JournalRecord(List<String> fields, int rows, boolean bulk) {
                 "trace", cut(entry.detail())));
         messageIds.forEach(id -> Collections.addAll(fields, "messageId", cut(id)));
         return new JournalRecord(fields, Math.max(1, messageIds.size()), move);
+    }
+
+    static JournalRecord copy(String oldId, String newId) {
+        return new JournalRecord(List.of("kind", "COPY", "at", Instant.now().toString(), "messageId", cut(newId),
+                "oldId", cut(oldId)), 1, false);
     }
 
     private static String cut(String text) {
