@@ -43,8 +43,13 @@ abstract class Provider implements AutoCloseable {
 
     /** Puts the texts in this order and in one transaction. */
     final void send(String queue, List<String> texts) {
+        send(queue, texts, false);
+    }
+
+    final void send(String queue, List<String> texts, boolean withoutId) {
         inSession(session -> {
             var producer = session.createProducer(session.createQueue(queue));
+            producer.setDisableMessageID(withoutId);
             for (String text : texts) {
                 producer.send(session.createTextMessage(text));
             }

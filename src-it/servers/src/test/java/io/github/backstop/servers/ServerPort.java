@@ -4,12 +4,14 @@ package io.github.backstop.servers;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import javax.management.InstanceNotFoundException;
 import javax.management.JMException;
 import javax.management.MBeanServerConnection;
 import javax.management.ObjectName;
+import javax.management.openmbean.CompositeData;
 
 /** A listener port of a server in another process. */
 final class ServerPort {
@@ -61,9 +63,18 @@ final class ServerPort {
     }
 
     void invoke(String operation, String... arguments) {
-        String[] types = Stream.of(arguments).map(argument -> String.class.getName()).toArray(String[]::new);
+        call(operation, arguments, Stream.of(arguments).map(argument -> String.class.getName()).toArray(String[]::new));
+    }
+
+    /** Names the first messages in the place. */
+    List<String> messageIds(String place) {
+        return Stream.of((CompositeData[]) call("browseMessages", new Object[] {place, 10},
+                new String[] {String.class.getName(), "int"})).map(row -> (String) row.get("messageId")).toList();
+    }
+
+    private Object call(String operation, Object[] arguments, String[] types) {
         try {
-            beans.invoke(objectName(), operation, arguments, types);
+            return beans.invoke(objectName(), operation, arguments, types);
         } catch (JMException failed) {
             throw new IllegalStateException(this + ": " + operation + " failed", failed);
         } catch (IOException failed) {
