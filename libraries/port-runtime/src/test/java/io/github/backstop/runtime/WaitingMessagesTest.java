@@ -32,6 +32,19 @@ class WaitingMessagesTest extends RetryForFixture {
     }
 
     @Test
+    void anInheritedMessageStaysListedWhenAnotherWithItsIdIsProcessed() {
+        SimulatedQueue queue = unordered("redeliveryDelay", "60000");
+        queue.model.putBackedOut("good");
+        queue.runFor(20);
+
+        queue.put("good#twin");
+        queue.settle();
+
+        assertThat(queue.processed).containsExactly("good#twin");
+        assertThat(queue.port().waiting().count()).isEqualTo(1);
+    }
+
+    @Test
     void operatorsSeeWhatWaitsAndWhenItIsMoved() {
         SimulatedQueue queue = unordered();
         Instant start = queue.time.instant();

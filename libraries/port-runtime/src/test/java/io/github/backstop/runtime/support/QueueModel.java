@@ -50,12 +50,13 @@ public final class QueueModel implements PutBackWorker.Connection, PutBackWorker
             id = name.contains("#") ? name.substring(0, name.indexOf('#')) : name;
         }
 
+        /** Every real message has some, at least its put time. One without any would pass for each of its twins. */
         Map<String, String> traits() {
-            return name.equals(id) ? Map.of() : Map.of("body", name);
+            return Map.of("body", name);
         }
 
         MessageKey key() {
-            return new MessageKey(id, name.equals(id) ? Fingerprint.NONE : Fingerprint.of(traits()));
+            return new MessageKey(id, Fingerprint.of(traits()));
         }
     }
 
