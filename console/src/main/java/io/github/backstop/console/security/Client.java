@@ -22,7 +22,7 @@ record Client(String address, boolean secure, String host, boolean local) {
     static Client of(HttpServletRequest request) {
         return request.getAttribute(ATTRIBUTE) instanceof Client known ? known
                 : new Client(request.getRemoteAddr(), request.isSecure(), request.getHeader("Host"),
-                        isLocal(request.getRemoteAddr(), request));
+                        isLocal(request.getRemoteAddr(), request) && !relaysClearText(request));
     }
 
     /** Lets {@link #of} return the client that a trusted proxy names. */
@@ -35,7 +35,7 @@ record Client(String address, boolean secure, String host, boolean local) {
         List<String> hops = values(request, "X-Forwarded-For");
         String address = peer.address;
         for (int i = hops.size() - 1; i >= 0 && proxies.contains(address); i--) {
-            String hop = hops.get(i).replaceFirst("^([\\d.]+|\\[.*]):\\d+$", "$1");
+            String hop = withoutPort(hops.get(i));
             if (TrustedProxies.literal(hop).isEmpty()) {
                 break;
             }
@@ -48,6 +48,16 @@ record Client(String address, boolean secure, String host, boolean local) {
 
     String origin() {
         return (secure ? "https://" : "http://") + host;
+    }
+
+    /** Believes a proxy that is not listed, because these headers can only cause a refusal. */
+    private static boolean relaysClearText(HttpServletRequest request) {
+        return first(request, "X-Forwarded-Proto").filter("https"::equalsIgnoreCase).isEmpty()
+                && values(request, "X-Forwarded-For").stream().anyMatch(hop -> !isLocal(withoutPort(hop), request));
+    }
+
+    private static String withoutPort(String hop) {
+        return hop.replaceFirst("^([\\d.]+|\\[.*]):\\d+$", "$1");
     }
 
     private static boolean isLocal(String address, HttpServletRequest request) {

@@ -61,6 +61,15 @@ class ClearTextTest {
         assertThat(SERVERS.send(withPassword().header("X-Forwarded-For", "198.51.100.9")).status).isEqualTo(403);
     }
 
+    @ParameterizedTest
+    @CsvSource({"198.51.100.9, '', 403", "198.51.100.9, http, 403", "198.51.100.9, https, 200", "127.0.0.1, '', 200"})
+    void anUnlistedProxyOnTheSameHostCannotPassOnClearText(String client, String protocol, int status) {
+        SERVERS.start();
+
+        assertThat(SERVERS.send(withPassword().header("X-Forwarded-For", client).header("X-Forwarded-Proto", protocol))
+                .status).isEqualTo(status);
+    }
+
     @Test
     void theFormDoesNotAskForAPasswordThatItWouldExpose() {
         SERVERS.start();
