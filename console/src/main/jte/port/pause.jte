@@ -4,8 +4,8 @@
 @import io.github.backstop.port.status.Condition
 @param Visit visit
 @param PortView port
-@if(!port.pause().problem().isEmpty() && port.details().fault().problem().isEmpty())
-  <p>The last attempt failed: <bdi>${port.pause().problem()}</bdi></p>
+@if(!port.pause().detail().isEmpty() && port.details().fault().problem().isEmpty())
+  <p>The last attempt failed: <bdi>${port.pause().detail()}</bdi></p>
 @endif
 <p class="quiet">Next attempt:
   @if(port.pause().nextAttempt().isEmpty())running now@else@template.part.time(port.pause().nextAttempt())@endif</p>

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra;
 
+import io.github.backstop.common.privacy.Sentence;
 import io.github.backstop.port.event.PortEvent;
 import io.github.backstop.port.event.PortEventListener;
 import io.github.backstop.port.state.PortState;
@@ -34,12 +35,12 @@ final class SameQueue implements PortEventListener {
                 && stopping.by() == StoppedBy.NO_PLACE_FOR_MESSAGE && self.hasOwnConsumer()) {
             // in doubt a neighbour goes on, and stops by itself if it meets the message
             neighbours().filter(EndpointActivation::hasOwnConsumer).filter(self::isKnownToShareQueueWith)
-                    .forEach(neighbour ->
-                            neighbour.sameQueue().stop("port " + self.portName() + ": " + stopping.reason()));
+                    .forEach(neighbour -> neighbour.sameQueue()
+                            .stop(stopping.sentence().between("port " + self.portName() + ": ", "")));
         }
     }
 
-    private void stop(String reason) {
+    private void stop(Sentence reason) {
         told = true;
         self.noPlaceForMessage(reason);
     }

@@ -180,6 +180,7 @@ class IncidentTextsTest extends WatchedOrders {
                 "# page\n" + visible(all("(?s)<section id=\"trouble\".*?</section>", console.page(PORT))) + "\n")
                 .replaceAll("\\d{4}-\\d\\d-\\d\\d[T ][\\d:.]+(Z| UTC)|running now", "TIME")
                 .replaceAll("ID:\\p{XDigit}{48}", "ID").replaceAll("127.0.0.1(\\(\\d+\\)|:\\d+)", "ADDRESS")
+                .replaceAll("(?m)(?<=MQRC_\\w{1,40} \\d{4}) \\(\\S+Exception .* at .*", " (CLASS at FRAME)")
                 .replaceAll("(?m)(?<=2538)\\)?: AMQ.*", " ...").replaceAll("JMSWMQ\\d+.*\\(", "... ")
                 .replaceAll("attempt \\d+ follows after \\d+ s", "attempt N follows after N s");
     }

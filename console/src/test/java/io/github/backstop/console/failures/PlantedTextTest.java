@@ -18,10 +18,12 @@ import io.github.backstop.port.event.HistoryEntry;
 import io.github.backstop.port.journal.JournalRecorder;
 import io.github.backstop.port.management.ListenerPortMXBean;
 import io.github.backstop.port.state.PortIdentity;
+import io.github.backstop.port.status.PortStatus;
 import io.github.backstop.ra.BackstopActivationSpec;
 import io.github.backstop.ra.server.Ports;
 import io.github.backstop.ra.server.TestBean;
 import io.github.backstop.spring.internal.Actuator;
+import io.github.backstop.testing.FreePorts;
 import io.github.backstop.testing.corpus.Corpus;
 import io.github.backstop.testing.corpus.Order;
 import io.github.backstop.testing.corpus.Orders;
@@ -121,6 +123,48 @@ class PlantedTextTest extends Incident {
             assertThat(actuator(ports.get(port))).contains(PLANTED);
         }
         assertNotificationsKeepOnlyClassCodesAndFrame();
+    }
+
+    @Test
+    void onlyOperatorsGetTheClientsWordsAboutAPortsConnection() throws Exception {
+        int unused = FreePorts.one();
+        activate("REFUNDS", spec -> {
+            spec.setHostName("127.0.0.1");
+            spec.setPort(String.valueOf(unused));
+        });
+        Ports.awaitState("LP.REFUNDS", "RECOVERING");
+
+        assertOnlyOperatorsGet("LP.REFUNDS", "JMSWMQ0018", "MQRC_HOST_NOT_AVAILABLE 2538");
+    }
+
+    @Test
+    void onlyOperatorsGetTheClientsWordsWhenItsConsumerGivesUp() throws Exception {
+        queueManager.mqsc("ALTER QLOCAL(BOQ) PUT(DISABLED)\nALTER QLOCAL(DLQ) PUT(DISABLED)");
+        deploy("ORDERS", spec -> {
+            spec.setMaximumRetries("-1");
+            spec.setEngine("IBM");
+        }, failing());
+        await().until(ports.get("ORDERS")::getStoppedBy, "NO_PLACE_FOR_MESSAGE"::equals);
+        Ports.awaitState("LP.ORDERS", "STOPPED");
+
+        assertOnlyOperatorsGet("LP.ORDERS", "JMSWMQ1080: ", "MQRC_PUT_INHIBITED 2051");
+    }
+
+    private void assertOnlyOperatorsGet(String name, String words, String reason) throws Exception {
+        ListenerPortMXBean port = Ports.port(name);
+        assertThat(port.getReason()).contains(words);
+        assertThat(List.of(port.getStatus().get(PortStatus.PLAIN_REASON), port.getStatus().get("outline"),
+                actuator(port))).allSatisfy(plain ->
+                        assertThat(plain).contains(reason).containsPattern("Exception .*at [\\w.$]+\\(")
+                                .doesNotContain(words));
+        journal.flush();
+        for (String target : List.of("/ports/" + name, "/ports/" + name + "/history", "/history?port=" + name)) {
+            assertThat(console.send("GET " + target)).contains(words);
+            assertThat(console.send("GET " + target, Http.VIEWER)).contains(reason).doesNotContain(words);
+        }
+        assertThat(console.page(name, Http.OPERATOR)).contains(words);
+        assertThat(console.page(name, Http.VIEWER)).contains(reason).doesNotContain(words);
+        assertThat(console.send("GET /check", Http.VIEWER)).contains(reason).doesNotContain(words);
     }
 
     @Test

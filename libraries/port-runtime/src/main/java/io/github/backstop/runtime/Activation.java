@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.runtime;
 
+import io.github.backstop.common.privacy.Sentence;
 import io.github.backstop.common.property.InvalidPropertyException;
 import io.github.backstop.port.config.PortSettings;
 import io.github.backstop.port.event.PortMessage;
@@ -45,12 +46,12 @@ public final class Activation {
     private volatile boolean attempted = true;
     volatile PortMode mode;
     /** The problem of each bean that cannot be called, by its name. */
-    final Map<String, String> unavailableBeans;
+    final Map<String, Sentence> unavailableBeans;
     /** The class of the exception behind the latest of those problems. */
     volatile String unavailableBy = "";
     volatile boolean hasTriedMove;
     /** Why a wrapped adapter's broker counts as lost; null while it does not. */
-    final AtomicReference<String> brokerProblem = new AtomicReference<>();
+    final AtomicReference<Sentence> brokerProblem = new AtomicReference<>();
     /** How many of its consumers wait for an exclusive queue. */
     final AtomicInteger standingBy = new AtomicInteger();
     /** Which members of a group are not read; empty if all are. */
@@ -256,10 +257,11 @@ public final class Activation {
     /** The server cannot begin a delivery to the bean. The port is stalled until {@link #beanAvailable}. */
     public void beanUnavailable(String bean, Throwable cause) {
         FailureCause root = FailureCause.of(cause);
-        String problem = "no delivery to " + bean + " can begin: " + root.exceptionClass() + ": " + root.message();
+        Sentence problem = FailureCause.quoting(root.exceptionClass() + ": " + root.message(), cause)
+                .between("no delivery to " + bean + " can begin: ", "");
         whole.unavailableBy = root.exceptionClass();
         if (unavailableBeans.put(bean, problem) == null) {
-            port.notices.write(PortMessage.BEAN_UNAVAILABLE, "", problem);
+            port.notices.writeQuoting(PortMessage.BEAN_UNAVAILABLE, problem);
         }
     }
 
@@ -281,10 +283,10 @@ public final class Activation {
      *
      * @param factory the name of the connection factory that was tried
      */
-    public void brokerUnreachable(String factory, String cause) {
-        String problem = "the broker cannot be reached through " + factory + ": " + cause;
+    public void brokerUnreachable(String factory, Sentence cause) {
+        Sentence problem = cause.between("the broker cannot be reached through " + factory + ": ", "");
         if (brokerProblem.getAndSet(problem) == null) {
-            port.notices.write(PortMessage.BROKER_UNREACHABLE, "", problem);
+            port.notices.writeQuoting(PortMessage.BROKER_UNREACHABLE, problem);
         }
     }
 
@@ -321,21 +323,24 @@ public final class Activation {
 
     /** The provider's consumer gave up, as no queue accepts a message: the port stops, NO_PLACE_FOR_MESSAGE. */
     public void noPlaceForMessage(String reason) {
-        gaveUp(StoppedBy.NO_PLACE_FOR_MESSAGE, reason, Fault.NONE);
+        gaveUp(StoppedBy.NO_PLACE_FOR_MESSAGE, Sentence.of(reason), Fault.NONE);
     }
 
     /** The provider's consumer gave up for another reason, with the connection in order: the port stops. */
     public void consumerFailed(String reason) {
-        gaveUp(StoppedBy.CONSUMER_FAILED, reason, Fault.NONE);
+        gaveUp(StoppedBy.CONSUMER_FAILED, Sentence.of(reason), Fault.NONE);
     }
 
     /** A setting makes every get fail. The port stops, and does not start again by itself. */
     public void settingFailed(String reason) {
-        gaveUp(StoppedBy.CONFIGURATION, reason, Fault.NONE);
+        gaveUp(StoppedBy.CONFIGURATION, Sentence.of(reason), Fault.NONE);
     }
 
-    /** @hidden For Backstop's consumers: any of the three stops above, with what MQ has answered. */
-    public void gaveUp(StoppedBy by, String reason, Fault fault) {
+    /**
+     * @hidden For Backstop's consumers: any of the three stops above, with what MQ has answered.
+     * @param reason starts with own words and a colon if it quotes, because a saved stop is split there
+     */
+    public void gaveUp(StoppedBy by, Sentence reason, Fault fault) {
         port.consumer.died(whole, by, reason, fault);
     }
 

@@ -210,7 +210,7 @@ final class Consumer {
     /** @param attempted whether this uses up one of recoveryRetries */
     void notOpened(Throwable cause, boolean attempted) {
         if (cause instanceof InvalidPropertyException refused) {
-            end(StoppedBy.CONFIGURATION, cause.getMessage());
+            end(StoppedBy.CONFIGURATION, Sentence.of(cause.getMessage()));
             guarded.stopFault = guarded.reasons.explain("MQ refused " + refused.property() + ": ", Caller.PORT,
                     MqReason.of(refused));
         } else {
@@ -316,11 +316,7 @@ final class Consumer {
     }
 
     /** The port cannot go on: through STOPPING where deliveries may run, else straight to STOPPED. */
-    void end(StoppedBy by, String reason) {
-        end(by, Sentence.of(reason));
-    }
-
-    private void end(StoppedBy by, Sentence reason) {
+    void end(StoppedBy by, Sentence reason) {
         guarded.stopFault = Fault.NONE;
         Kind kind = guarded.state().kind();
         if (kind == Kind.STARTED || kind == Kind.HALF_OPEN || outages.isPaused()) {
@@ -342,7 +338,7 @@ final class Consumer {
                 retryAtOnce ? Duration.ZERO : guarded.settings().recoveryInterval(), activation.wasAttempted()));
     }
 
-    void died(Activation activation, StoppedBy by, String reason, Fault fault) {
+    void died(Activation activation, StoppedBy by, Sentence reason, Fault fault) {
         ifCurrent(activation, () -> {
             started(); // a consumer that gave up had started
             end(by, reason);
@@ -428,7 +424,8 @@ final class Consumer {
         try {
             timer = scheduler.schedule(wait, () -> retry(waiting));
         } catch (RejectedExecutionException e) {
-            end(StoppedBy.RECOVERY_EXHAUSTED, waiting.sentence().between("", "; and the server gave no timer: " + e));
+            end(StoppedBy.RECOVERY_EXHAUSTED, waiting.sentence()
+                    .followedBy(EventText.quoting(e).between("; and the server gave no timer: ", "")));
         }
     }
 

@@ -137,7 +137,8 @@ record DeliveryReports(ListenerPort port, GuardedState guarded, Judgement judgem
         guarded.change(() -> {
             if (activation == port.consumer.current()) {
                 guarded.deliveries.inARow().ended(DeliveryOutcome.NO_THREAD, false);
-                judgement.stopIfTooManyInARow(Sentence.of("as the server had no thread: " + cause), Optional.empty());
+                judgement.stopIfTooManyInARow(FailureCause.quoting(String.valueOf(cause), cause)
+                        .between("as the server had no thread: ", ""), Optional.empty());
             }
         });
     }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.runtime;
 
+import io.github.backstop.common.privacy.Sentence;
 import io.github.backstop.platform.recovery.AwaitedResource;
 import io.github.backstop.port.failure.CauseLine;
 import io.github.backstop.port.failure.CommitFailure;
@@ -44,19 +45,15 @@ record DetailsReading(GuardedState guarded, Consumer consumer, PortState shown) 
     /**
      * @param failing the largest group of the messages that keep failing while the port is started
      * @param chain   the cause in the port's status
+     * @param problem what hinders its deliveries
      */
-    StatusDetails of(Condition condition, List<Retry> failing, String chain, List<AwaitedResource> waits) {
+    StatusDetails of(Condition condition, List<Retry> failing, String chain, List<AwaitedResource> waits,
+            Sentence problem) {
         FailureCause cause = cause(failing);
         Fault fault = isDisconnected(condition) ? connectionFault() : recoveryRemedy(waits);
         return new StatusDetails(traits(condition), fault,
                 failure(condition, cause), guarded.refusedMove, limits(), exception(chain, cause),
-                outline(condition, cause));
-    }
-
-    private String outline(Condition condition, FailureCause failure) {
-        FailureCause cause = !failure.isKnown() && isDisconnected(condition)
-                ? FailureCause.of(guarded.connectionFailure) : failure;
-        return cause.isKnown() ? cause.outline() : "";
+                cause.isKnown() ? cause.outline() : shown.sentence().followedBy(problem).outline());
     }
 
     private PortOutages outages() {

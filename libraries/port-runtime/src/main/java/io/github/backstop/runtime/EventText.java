@@ -75,6 +75,10 @@ record EventText(PortMessage message, String line) {
                 : own + "; root cause: " + root.exceptionClass() + ": " + root.message();
     }
 
+    static Sentence quoting(Throwable thrown) {
+        return FailureCause.quoting(explain(thrown), thrown);
+    }
+
     static Sentence last(FailedDelivery failure) {
         return cause(failure.cause()).between(message(failure).strip() + "; cause: ", "");
     }

@@ -6,7 +6,6 @@ import io.github.backstop.port.config.PortSettings;
 import io.github.backstop.port.event.PortEvent;
 import io.github.backstop.port.explain.SituationProperties.Subscription;
 import io.github.backstop.port.failure.FailedDelivery;
-import io.github.backstop.port.failure.FailureCause;
 import io.github.backstop.port.state.PortIdentity;
 import io.github.backstop.port.state.PortState;
 import io.github.backstop.port.state.PortTransitions;
@@ -67,10 +66,7 @@ final class GuardedState {
     /** Keeps the failure of a connection, and returns it in words. */
     Sentence notConnected(Throwable cause) {
         connectionFailure = cause;
-        String text = EventText.explain(cause);
-        // A ConnectProblem is Backstop's account of MQ's answer. Another exception may come from a message's move.
-        return cause instanceof ConnectProblem ? Sentence.of(text)
-                : Sentence.quoting(text, FailureCause.of(cause).outline());
+        return cause instanceof ConnectProblem problem ? problem.sentence() : EventText.quoting(cause);
     }
 
     /** Returns whether the last failure to connect was that another consumer has the subscription. */

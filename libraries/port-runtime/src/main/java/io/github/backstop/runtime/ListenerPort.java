@@ -359,7 +359,7 @@ public final class ListenerPort implements AutoCloseable {
     }
 
     /** The present consumer accepts no message any more (B18). Prefer {@link Activation#noPlaceForMessage}. */
-    public void noPlaceForMessage(String reason) {
+    public void noPlaceForMessage(Sentence reason) {
         consumer.died(guarded.read(consumer::current), StoppedBy.NO_PLACE_FOR_MESSAGE, reason, Fault.NONE);
     }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.runtime;
 
+import io.github.backstop.common.privacy.Sentence;
 import io.github.backstop.common.property.InvalidPropertyException;
 import io.github.backstop.port.config.PortSettings;
 import io.github.backstop.port.event.PortLog;
@@ -75,7 +76,8 @@ final class Opening {
             open(values).flatMap(failure -> goBack(values, failure)).ifPresent(failure ->
                     ifUnderWay(() -> consumer.notOpened(failure.cause(), failure.attempted())));
         } catch (RuntimeException | Error e) {
-            String reason = e instanceof InvalidPropertyException ? e.getMessage() : EventText.explain(e);
+            Sentence reason = e instanceof InvalidPropertyException ? Sentence.of(e.getMessage())
+                    : EventText.quoting(e);
             ifUnderWay(() -> consumer.end(StoppedBy.CONFIGURATION, reason));
         } finally {
             done.complete(guarded.read(guarded::state));

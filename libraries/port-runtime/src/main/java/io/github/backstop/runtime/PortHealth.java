@@ -22,6 +22,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
@@ -83,15 +84,18 @@ public final class PortHealth {
         List<AwaitedResource> waits = recoveryWaits();
         return guarded.read(() -> {
             Condition condition = condition(failing, waits);
-            Map<String, String> fields = new HashMap<>(new StatusReading(this, guarded, consumer)
-                    .of(condition, !waits.isEmpty() || !awaitedRecovery().isEmpty(), cause).fields());
+            Sentence problem = problem(waits);
+            Map<String, String> fields = new HashMap<>(new StatusReading(this, guarded, consumer).of(condition,
+                    !waits.isEmpty() || !awaitedRecovery().isEmpty(), cause.isEmpty() ? problem.quote() : cause)
+                    .fields());
             StatusDetails details = new DetailsReading(guarded, consumer, state())
-                    .of(condition, group, fields.get("cause"), waits);
+                    .of(condition, group, fields.get("cause"), waits, problem);
             boolean expiring = !condition.isHealthy() && expiry.hasSeenExpiry();
             fields.putAll((expiring ? details.with(StatusDetails.Trait.EXPIRING) : details).fields());
             // Here too, because converting all settings is the largest cost of a console's periodic reading.
             fields.put("keepOrder", consumer.outages.mode().asMap().get("keepOrder"));
             fields.put(PortStatus.PLAIN_REASON, sentence().plain());
+            fields.put(PortStatus.PLAIN_PROBLEM, problem.plain());
             return fields;
         });
     }
@@ -110,7 +114,7 @@ public final class PortHealth {
     private Condition whileStarted(boolean failing, List<AwaitedResource> waits) {
         if (isStalled()) {
             return Condition.STALLED;
-        } else if (!problem(waits).isEmpty()) {
+        } else if (!problem(waits).plain().isEmpty()) {
             return Condition.PROBLEM;
         } else if (isStandby()) {
             return Condition.STANDBY;
@@ -139,7 +143,7 @@ public final class PortHealth {
      * unsaved state, locked messages, refused put-backs and a recovery that waits; empty if there are none.
      */
     public String problem() {
-        return problem(recoveryWaits());
+        return problem(recoveryWaits()).whole();
     }
 
     /** Call it without the port's lock, because a server's JMX has locks of its own. */
@@ -147,13 +151,14 @@ public final class PortHealth {
         return RecoveryWait.all(ManagementFactory.getPlatformMBeanServer());
     }
 
-    private String problem(List<AwaitedResource> waits) {
-        return guarded.read(() -> Stream.of(waits.stream().map(AwaitedResource::description), obstacles().stream(),
-                hung().map(this::describe),
-                Stream.of(ownFault, saved.problem(), lockedMessages.get(),
-                        waits.isEmpty() ? awaitedRecovery() : ""),
-                Stream.ofNullable(queuedWork.get()), Stream.of(guarded.deliveries.record.putBacks().problem()))
-                .flatMap(problems -> problems).filter(text -> !text.isEmpty()).collect(Collectors.joining("; ")));
+    private Sentence problem(List<AwaitedResource> waits) {
+        return guarded.read(() -> Stream.of(waits.stream().map(AwaitedResource::description).map(Sentence::of),
+                obstacles(), hung().map(this::describe).map(Sentence::of),
+                Stream.of(ownFault, saved.problem(), lockedMessages.get(), waits.isEmpty() ? awaitedRecovery() : "",
+                        Objects.toString(queuedWork.get(), ""), guarded.deliveries.record.putBacks().problem())
+                        .map(Sentence::of))
+                .flatMap(problems -> problems).filter(problem -> !problem.plain().isEmpty())
+                .reduce((first, next) -> first.followedBy(next.between("; ", ""))).orElse(Sentence.of("")));
     }
 
     /** Adds the messages that abandoned transactions hold to the port's problems. The text is empty without any. */
@@ -261,12 +266,12 @@ public final class PortHealth {
                 .values().stream().anyMatch(count -> count >= current.settings().maximumSessions());
     }
 
-    private List<String> obstacles() {
+    private Stream<Sentence> obstacles() {
         Activation current = consumer.current();
-        return current == null ? List.of() : Stream.of(Stream.ofNullable(current.brokerProblem.get()),
-                current.unavailableBeans.values().stream(), Stream.of(current.memberProblem, current.poisonProblem),
-                Stream.of(isStarted() ? current.delay : ""))
-                .flatMap(problems -> problems).filter(problem -> !problem.isEmpty()).toList();
+        return current == null ? Stream.empty() : Stream.of(Stream.ofNullable(current.brokerProblem.get()),
+                current.unavailableBeans.values().stream(),
+                Stream.of(current.memberProblem, current.poisonProblem, isStarted() ? current.delay : "")
+                        .map(Sentence::of)).flatMap(problems -> problems);
     }
 
     private Stream<Delivery> hung() {

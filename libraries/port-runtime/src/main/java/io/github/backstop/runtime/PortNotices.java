@@ -17,6 +17,12 @@ record PortNotices(String port, PortHistory history, Clock clock) {
         history.add(clock.instant(), message, message.text(port, facts), messageId == null ? "" : messageId, "");
     }
 
+    /** For a log message whose one fact is a sentence. */
+    void writeQuoting(PortMessage message, Sentence about) {
+        LOG.write(message, port, about.whole());
+        history.addQuoting(clock.instant(), message, message.text(port, about.plain()), "", about.quote());
+    }
+
     /** For a log message whose facts are a message's id and a sentence about it. */
     void writeQuoting(PortMessage message, String messageId, Sentence about) {
         LOG.write(message, port, messageId, about.whole());

@@ -16,8 +16,8 @@ import java.util.Set;
 /** Collects the facts behind a port's condition. Use it under the port's lock, so that they agree. */
 record StatusReading(PortHealth health, GuardedState guarded, Consumer consumer) {
 
-    /** @param failingCause of the messages that keep failing while the port is started, or empty */
-    PortStatus of(Condition condition, boolean awaitsRecovery, String failingCause) {
+    /** @param startedCause of the messages that keep failing while the port is started, or of its stall; or empty */
+    PortStatus of(Condition condition, boolean awaitsRecovery, String startedCause) {
         PortState state = health.state();
         Stopper by = state.stoppedBy() == null ? Stopper.NOBODY : Stopper.valueOf(state.stoppedBy().name());
         Scope scope = guarded.isFleetStop(state) ? Scope.FLEET : by == Stopper.NOBODY ? Scope.NONE : Scope.SERVER;
@@ -31,7 +31,7 @@ record StatusReading(PortHealth health, GuardedState guarded, Consumer consumer)
             waits.add(Wait.RECOVERY);
         }
         return new PortStatus(condition, State.valueOf(state.kind().name()), by, scope, waits,
-                state instanceof PortState.Started ? failingCause : cause(state));
+                state instanceof PortState.Started ? startedCause : cause(state));
     }
 
     private Optional<Wait> waitIn(Condition condition) {
@@ -50,9 +50,7 @@ record StatusReading(PortHealth health, GuardedState guarded, Consumer consumer)
     private String cause(PortState state) {
         boolean disconnected = state instanceof PortState.Recovering recovering ? recovering.attempt() > 0
                 : state.stoppedBy() == StoppedBy.RECOVERY_EXHAUSTED;
-        if (disconnected) {
-            return Optional.ofNullable(guarded.connectionFailure).map(EventText::explain).orElse("");
-        }
-        return guarded.failureBehindState.map(failure -> failure.cause().line()).orElse(state.sentence().quote());
+        return guarded.failureBehindState.filter(failure -> !disconnected).map(failure -> failure.cause().line())
+                .orElse(state.sentence().quote());
     }
 }

@@ -3,6 +3,7 @@ package io.github.backstop.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.backstop.common.privacy.Sentence;
 import io.github.backstop.port.event.HistoryEntry;
 import io.github.backstop.runtime.support.PortFixture;
 import java.time.Duration;
@@ -44,7 +45,7 @@ class LastingFaultsTest {
 
     private void stopAndRestart(int times, String reason) {
         for (int i = 0; i < times; i++) {
-            fixture.port.noPlaceForMessage("message ID:" + Integer.toHexString(i) + ": " + reason);
+            fixture.port.noPlaceForMessage(Sentence.of("message ID:" + Integer.toHexString(i) + ": " + reason));
             pass(5);
         }
     }

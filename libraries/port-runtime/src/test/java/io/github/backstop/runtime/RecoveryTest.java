@@ -8,12 +8,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.github.backstop.port.state.PortState;
 import io.github.backstop.port.state.PortState.Kind;
 import io.github.backstop.port.state.StoppedBy;
+import io.github.backstop.runtime.retention.LeftState;
 import io.github.backstop.runtime.support.PortFixture;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Collections;
+import java.util.Optional;
 import java.util.concurrent.RejectedExecutionException;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 class RecoveryTest {
     private static final IOException DOWN = new IOException("2538 host not available");
@@ -196,6 +200,18 @@ class RecoveryTest {
         assertThat(fixture.port.state().sentence().plain())
                 .startsWith("connection lost: java.lang.IllegalStateException at ").doesNotContain("Adams");
         assertThat(fixture.port.state().sentence().quote()).isEqualTo("java.lang.IllegalStateException: of Ms Adams");
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"RECOVERY_EXHAUSTED", "NO_PLACE_FOR_MESSAGE", "CONSUMER_FAILED"})
+    void soHasThatOfASavedStop(StoppedBy by) {
+        PortFixture fixture = new PortFixture();
+
+        fixture.port.open(Optional.of(new LeftState(by, fixture.time.instant(), "message ID:01: no Ms Adams")));
+        fixture.work.runAll();
+
+        assertThat(fixture.port.health().status().get("reason")).startsWith("message ID:01").doesNotContain("Adams");
+        assertThat(fixture.port.health().status()).containsEntry("cause", "message ID:01: no Ms Adams");
     }
 
     @Test

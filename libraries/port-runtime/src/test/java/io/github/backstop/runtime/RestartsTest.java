@@ -3,6 +3,7 @@ package io.github.backstop.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.backstop.common.privacy.Sentence;
 import io.github.backstop.port.state.PortState.Kind;
 import io.github.backstop.port.state.StoppedBy;
 import io.github.backstop.port.verdict.Step;
@@ -24,7 +25,7 @@ class RestartsTest {
     void thePortKeepsItsCauseUntilEachAttempt() {
         PortFixture fixture = new PortFixture("profile", "production").open();
         for (int attempt = 1; attempt <= 3; attempt++) {
-            fixture.port.noPlaceForMessage("2053");
+            fixture.port.noPlaceForMessage(Sentence.of("2053"));
             pass(fixture, 4);
             assertThat(fixture.port.state().stoppedBy()).isEqualTo(StoppedBy.NO_PLACE_FOR_MESSAGE);
             assertThat(fixture.port.state().reason()).isEqualTo("2053; the port tries again by itself every 5 s");
@@ -38,7 +39,7 @@ class RestartsTest {
     void itStaysStoppedWithoutTheProfileOrWhereAttemptsCouldLoseTheMessage(String profile, boolean unlimited) {
         PortFixture fixture = new PortFixture(builder -> builder.unlimitedDeliveries(settings -> unlimited),
                 "profile", profile).open();
-        fixture.port.noPlaceForMessage("2053");
+        fixture.port.noPlaceForMessage(Sentence.of("2053"));
         pass(fixture, 3600);
         assertThat(fixture.port.state().reason()).isEqualTo("2053");
     }
@@ -59,7 +60,7 @@ class RestartsTest {
 
     private static PortFixture inAttempt() {
         PortFixture fixture = new PortFixture("profile", "production").open();
-        fixture.port.noPlaceForMessage("2053");
+        fixture.port.noPlaceForMessage(Sentence.of("2053"));
         pass(fixture, 5);
         return fixture;
     }
@@ -69,7 +70,7 @@ class RestartsTest {
         PortFixture fixture = inAttempt();
         PortHealth health = fixture.port.health();
         assertThat(health.condition()).isEqualTo("STOPPED");
-        fixture.port.noPlaceForMessage("2051");
+        fixture.port.noPlaceForMessage(Sentence.of("2051"));
         assertThat(health.condition()).isEqualTo("STOPPED");
         pass(fixture, 5);
         pass(fixture, 9);
@@ -105,7 +106,7 @@ class RestartsTest {
     @Test
     void aPortThatClosesWhileItStopsStaysClosed() {
         PortFixture fixture = new PortFixture("profile", "production").open();
-        fixture.port.noPlaceForMessage("2053");
+        fixture.port.noPlaceForMessage(Sentence.of("2053"));
         fixture.port.close();
         pass(fixture, 3600);
         assertThat(fixture.port.state().kind()).isEqualTo(Kind.STOPPED);

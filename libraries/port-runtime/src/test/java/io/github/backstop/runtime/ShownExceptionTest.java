@@ -35,4 +35,16 @@ class ShownExceptionTest {
 
         assertThat(fixture.port.health().status()).containsEntry("exception", "java.lang.NoClassDefFoundError");
     }
+
+    @Test
+    void theTextOfABeanThatCannotBeCreatedHasAFieldOfItsOwn() {
+        PortFixture fixture = new PortFixture().open();
+        fixture.delegate.lastLife().beanUnavailable("orders", new IllegalStateException("of Ms Adams"));
+
+        assertThat(fixture.port.history().get(0).text()).contains("IllegalStateException at ").doesNotContain("Adams");
+        assertThat(fixture.port.history().get(0).detail()).contains("of Ms Adams");
+        assertThat(fixture.port.health().status().get("plainProblem")).contains("no delivery").doesNotContain("Adams");
+        assertThat(fixture.port.health().status().get("cause")).contains("of Ms Adams");
+        assertThat(fixture.port.health().problem()).contains("of Ms Adams");
+    }
 }

@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.delegate;
 
+import io.github.backstop.common.privacy.Sentence;
 import io.github.backstop.platform.ActiveMqInternals;
 import io.github.backstop.platform.ProviderNames;
+import io.github.backstop.port.failure.FailureCause;
 import io.github.backstop.ra.support.ContextLoader;
 import io.github.backstop.requeue.jms.LimitedFactory;
 import io.github.backstop.requeue.jms.LimitedFactory.Opened;
@@ -25,12 +27,12 @@ record BrokerPing(DelegateSource source) {
     }
 
     /** Returns why the broker did not answer. Empty if it did, or if there is no factory to ask it with. */
-    Optional<String> failure() {
+    Optional<Sentence> failure() {
         return RequeueFactory.findIfThereIsOne(source.settings())
                 .flatMap(factory -> ContextLoader.callAs(factory.type(), () -> failure(factory)));
     }
 
-    private Optional<String> failure(LimitedFactory factory) {
+    private Optional<Sentence> failure(LimitedFactory factory) {
         for (int attempt = 1; ; attempt++) {
             try {
                 ping(factory);
@@ -39,7 +41,7 @@ record BrokerPing(DelegateSource source) {
                 return Optional.empty();
             } catch (JMSException | RuntimeException e) {
                 if (!ActiveMqInternals.isDeadConnection(e) || attempt == MAX_ATTEMPTS) {
-                    return Optional.of(e.toString());
+                    return Optional.of(FailureCause.quoting(e.toString(), e));
                 }
             }
         }

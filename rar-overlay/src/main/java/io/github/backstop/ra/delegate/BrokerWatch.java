@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.delegate;
 
+import io.github.backstop.common.privacy.Sentence;
 import io.github.backstop.ra.support.AdapterMessage;
 import io.github.backstop.runtime.Activation;
 import io.github.backstop.runtime.PortScheduler;
@@ -52,7 +53,7 @@ final class BrokerWatch {
             return seen != before;
         }
 
-        private void unreachable(String factory, String why) {
+        private void unreachable(String factory, Sentence why) {
             lost = true;
             activation.brokerUnreachable(factory, why);
         }
@@ -109,7 +110,7 @@ final class BrokerWatch {
             return;
         }
         if (pinging.getAndSet(true)) {
-            report(idle, Optional.of("no answer within " + INTERVAL.toSeconds() + " s"));
+            report(idle, Optional.of(Sentence.of("no answer within " + INTERVAL.toSeconds() + " s")));
             return;
         }
         try {
@@ -128,7 +129,7 @@ final class BrokerWatch {
         }
     }
 
-    private void report(List<Port> to, Optional<String> failure) {
+    private void report(List<Port> to, Optional<Sentence> failure) {
         to.stream().filter(ports::contains).forEach(port -> failure.ifPresentOrElse(
                 why -> port.unreachable(ping.factoryName(), why), port::reachable));
     }

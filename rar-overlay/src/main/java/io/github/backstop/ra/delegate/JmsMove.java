@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.delegate;
 
+import io.github.backstop.common.privacy.Sentence;
+import io.github.backstop.port.failure.FailureCause;
 import io.github.backstop.port.failure.Fingerprint;
 import io.github.backstop.port.verdict.DeliveryOutcome;
 import io.github.backstop.port.verdict.Step;
@@ -57,8 +59,11 @@ final class JmsMove implements BackoutRequeue.Move {
 
     @Override
     public void ended(DeliveryOutcome outcome) {
-        if (broken instanceof AnsweredSend.UnansweredException || broken instanceof MessageCopy.NotWholeException) {
-            engine.failed(messageId, broken.getMessage());
+        if (broken instanceof AnsweredSend.UnansweredException) {
+            engine.failed(messageId, Sentence.of(broken.getMessage()));
+        } else if (broken instanceof MessageCopy.NotWholeException partial) {
+            engine.failed(messageId, FailureCause.quoting(partial.getCause().toString(), partial.getCause())
+                    .between(partial.lack(), MessageCopy.NotWholeException.REMEDY));
         } else if (broken != null) {
             engine.notConnected(messageId, broken);
         } else if (end instanceof Step.Commit where && outcome == DeliveryOutcome.COMMITTED) {
@@ -67,8 +72,9 @@ final class JmsMove implements BackoutRequeue.Move {
             engine.rolledBack(messageId, outcome);
         } else {
             String refusals = move.refusals();
-            engine.kept(messageId, refusals.isEmpty() ? "the port has neither backoutRequeueQueue nor deadLetterQueue"
-                    : refusals);
+            engine.kept(messageId, refusals.isEmpty()
+                    ? Sentence.of("the port has neither backoutRequeueQueue nor deadLetterQueue")
+                    : Sentence.ofFailure(refusals, refusals, move.refusals(one -> FailureCause.of(one).outline())));
         }
     }
 }

@@ -2,6 +2,7 @@
 package io.github.backstop.ra.inbound;
 
 import com.ibm.mq.constants.CMQC;
+import io.github.backstop.common.privacy.Sentence;
 import io.github.backstop.common.property.InvalidPropertyException;
 import io.github.backstop.connector.LinkedCauses;
 import io.github.backstop.port.failure.MqReason;
@@ -25,6 +26,7 @@ public final class ProviderException extends Exception implements ConnectProblem
     private final String detail;
     private final Throwable original;
     private final transient Fault fault;
+    private final transient Sentence sentence;
 
     public ProviderException(String subject, ConnectionSettings connection, Throwable thrown) {
         this(subject, connection, thrown, Optional.empty());
@@ -33,13 +35,14 @@ public final class ProviderException extends Exception implements ConnectProblem
     /** @param advice comes first, and turns the client's words into details */
     public ProviderException(String subject, ConnectionSettings connection, Throwable thrown, Optional<Fault> advice) {
         this(advice.filter(known -> !known.remedy().isEmpty())
-                .map(known -> new Reason(known.text(), subject + ": " + MqFailure.of(thrown).text()).text())
-                .orElseGet(() -> subject + ": " + MqFailure.explain(thrown)), thrown,
+                .map(known -> MqFailure.sentence(thrown).between(new Reason(known.text(), subject + ": ").text(), ""))
+                .orElseGet(() -> MqFailure.explained(thrown).between(subject + ": ", "")), thrown,
                 cannotRead(connection, thrown, advice));
     }
 
-    private ProviderException(String line, Throwable thrown, Fault fault) {
-        super(line); // no cause: its text is in the line, and its page-long messages are for nobody
+    private ProviderException(Sentence line, Throwable thrown, Fault fault) {
+        super(line.whole()); // no cause: its text is in the line, and its page-long messages are for nobody
+        sentence = line;
         detail = MqFailure.explain(thrown);
         original = thrown;
         this.fault = fault;
@@ -47,7 +50,7 @@ public final class ProviderException extends Exception implements ConnectProblem
 
     /** Returns the loss of a connection. The port's reason keeps to the client's words. */
     static ProviderException ofLoss(MqConnections connections, Throwable thrown, Optional<Fault> advice) {
-        return new ProviderException(connections + ": " + MqFailure.explain(thrown), thrown,
+        return new ProviderException(MqFailure.explained(thrown).between(connections + ": ", ""), thrown,
                 cannotRead(connections.settings(), thrown, advice));
     }
 
@@ -74,6 +77,11 @@ public final class ProviderException extends Exception implements ConnectProblem
     @Override
     public Fault fault() {
         return fault;
+    }
+
+    @Override
+    public Sentence sentence() {
+        return sentence;
     }
 
     /**

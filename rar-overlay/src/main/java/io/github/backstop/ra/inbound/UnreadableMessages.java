@@ -6,6 +6,8 @@ import com.ibm.mq.constants.CMQC;
 import com.ibm.mq.jakarta.jms.MQDestination;
 import io.github.backstop.formats.DataRepresentation;
 import io.github.backstop.port.failure.FailureCause;
+import io.github.backstop.port.state.StoppedBy;
+import io.github.backstop.port.status.Fault;
 import io.github.backstop.ra.mq.MqFailure;
 import jakarta.jms.Destination;
 import jakarta.jms.JMSException;
@@ -99,8 +101,10 @@ final class UnreadableMessages {
         String why = FailureCause.of(cause).line();
         InboundLog.UNREADABLE.log(loop.source().port(), id, why);
         if (unexplained.incrementAndGet() >= MOST_UNEXPLAINED) {
-            loop.activation.consumerFailed(MOST_UNEXPLAINED + " gets in a row failed, the last of message " + id + ": "
-                    + why + "; with BOTHRESH and BOQNAME on the queue, or the model queue of a topic, it is moved");
+            loop.activation.gaveUp(StoppedBy.CONSUMER_FAILED, FailureCause.quoting(why, cause).between(
+                    MOST_UNEXPLAINED + " gets in a row failed, the last of message " + id + ": ",
+                    "; with BOTHRESH and BOQNAME on the queue, or the model queue of a topic, it is moved"),
+                    Fault.NONE);
         }
     }
 

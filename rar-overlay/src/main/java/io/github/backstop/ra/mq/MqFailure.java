@@ -3,9 +3,11 @@ package io.github.backstop.ra.mq;
 
 import com.ibm.mq.MQException;
 import com.ibm.mq.constants.MQConstants;
+import io.github.backstop.common.privacy.Sentence;
 import io.github.backstop.connector.ConnectFailure;
 import io.github.backstop.connector.LinkedCauses;
 import io.github.backstop.connector.move.Mover;
+import io.github.backstop.port.failure.FailureCause;
 import jakarta.jms.JMSException;
 import java.io.EOFException;
 import java.net.SocketException;
@@ -76,7 +78,7 @@ public record MqFailure(Kind kind, int reason, String text) {
         // a refused certificate or cipher has the same reason, but another cause
         boolean handshakeCut = socketFailed && reason == MQConstants.MQRC_JSSE_ERROR;
         return new MqFailure(handshakeCut ? Kind.CONNECTION_LOST : kind(reason, codes), reason,
-                LinkedCauses.appendTo(text(thrown, reason), thrown) + remedy(reason));
+                words(thrown, reason) + remedy(reason));
     }
 
     /** Returns whether a login was refused. A refused open has the same reason code. */
@@ -88,13 +90,34 @@ public record MqFailure(Kind kind, int reason, String text) {
 
     /** Returns the text, and for a refused login what to check: the client's own words do not mention a password. */
     public static String explain(Throwable thrown) {
-        String text = of(thrown).text;
+        return of(thrown).text + loginAdvice(thrown);
+    }
+
+    /** As {@link #explain}, with the client's words in a field of their own. */
+    public static Sentence explained(Throwable thrown) {
+        return sentence(thrown).between("", loginAdvice(thrown));
+    }
+
+    /** Returns the text, with the client's words in a field of their own. */
+    public static Sentence sentence(Throwable thrown) {
+        int reason = of(thrown).reason;
+        String words = words(thrown, reason);
+        String outline = FailureCause.of(thrown).outline();
+        return Sentence.ofFailure(words, thrown.getClass().getName() + ": " + words,
+                reason == 0 ? outline : describe(reason) + " (" + outline + ")").between("", remedy(reason));
+    }
+
+    private static String words(Throwable thrown, int reason) {
+        return LinkedCauses.appendTo(text(thrown, reason), thrown);
+    }
+
+    private static String loginAdvice(Throwable thrown) {
         if (!isRefusedLogin(thrown)) {
-            return text;
+            return "";
         }
         // the connector's own failures have said it already
         boolean said = LinkedCauses.chain(thrown).stream().anyMatch(ConnectFailure.class::isInstance);
-        return text + (said ? "; " : "; the queue manager refused the login: ") + LOGIN_ADVICE;
+        return (said ? "; " : "; the queue manager refused the login: ") + LOGIN_ADVICE;
     }
 
     /** Returns whether the same call may succeed later on a new connection, with nothing repaired by hand. */

@@ -3,7 +3,6 @@ package io.github.backstop.ra.delegate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.backstop.common.privacy.ViewerLimit;
 import io.github.backstop.common.property.SettingSource;
 import io.github.backstop.port.config.PortProperties;
 import io.github.backstop.port.config.PortSettings;
@@ -133,8 +132,9 @@ class JmsRequeueTest {
         assertThat(move(requeue, message(DeliveryMode.PERSISTENT, Map.of())).isDone()).isFalse();
         assertThat(stoppedBy()).as("B18").isEqualTo(StoppedBy.NO_PLACE_FOR_MESSAGE);
         assertThat(port.state().reason()).contains("queue BOQ did not take it: ", "BOQ is full");
-        assertThat(ViewerLimit.sentence(port.state().sentence().plain())).contains("queue BOQ did not take it")
+        assertThat(port.state().sentence().plain()).contains("queue BOQ did not take it: jakarta.jms.")
                 .doesNotContain("is full");
+        assertThat(port.health().status().get("cause")).contains("BOQ is full");
     }
 
     @Test

@@ -169,6 +169,7 @@ public record PortRow(PortSignals signals, QueueFigures queues, ActivityChart ch
             String chain = isBlocked() ? port().lastFailure() : cause; // the former has more frames
             whole = cause.startsWith(reason) ? chain : (reason.replace(cause, "see below") + "\n" + chain).strip();
         }
+        whole = (whole + "\n" + port().pause().detail()).strip();
         return whole.equals(first.cause()) ? "" : whole;
     }
 
@@ -181,7 +182,7 @@ public record PortRow(PortSignals signals, QueueFigures queues, ActivityChart ch
     /** Returns whether its headline, rather than an exception of the bean, says what has failed. */
     boolean hasFault() {
         return worst().details().fault().isKnown()
-                || (worst().details().failure().isKnown() && worst().status().cause().isEmpty());
+                || (worst().details().failure().isKnown() && !worst().status().hasCauseInBean());
     }
 
     /** Returns what is wrong with its queues, which does not change its condition. */

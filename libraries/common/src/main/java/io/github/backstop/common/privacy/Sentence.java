@@ -11,24 +11,37 @@ public final class Sentence {
     private static final String CAUSE = "; cause";
 
     private final String plain;
+    private final String outline;
     // An erasure changes these in place, because a port's timers know their state by its identity.
     private volatile String whole;
     private volatile String quote;
 
-    private Sentence(String plain, String whole, String quote) {
+    private Sentence(String plain, String whole, String quote, String outline) {
         this.plain = plain;
+        this.outline = outline;
         this.whole = whole;
         this.quote = quote;
     }
 
     /** For Backstop's own words. */
     public static Sentence of(String words) {
-        return new Sentence(words, words, "");
+        return new Sentence(words, words, "", "");
     }
 
     /** @param standIn what the plain form has in place of the quote */
     public static Sentence quoting(String quote, String standIn) {
-        return quote.equals(standIn) ? of(quote) : new Sentence(standIn, quote, quote);
+        return quote.equals(standIn) ? of(quote) : new Sentence(standIn, quote, quote, "");
+    }
+
+    /**
+     * For an exception of the provider or the server.
+     *
+     * @param words   what the whole form says about it
+     * @param quote   starts with the exception's class, or with Backstop's own words and a colon
+     * @param outline its class, codes and frame, which the plain form has in place of the words
+     */
+    public static Sentence ofFailure(String words, String quote, String outline) {
+        return new Sentence(outline, words, quote, outline);
     }
 
     /**
@@ -40,7 +53,7 @@ public final class Sentence {
         if (parts.length == 1) {
             return of(whole);
         } else if (parts[0].endsWith(CAUSE)) {
-            return new Sentence(parts[0].substring(0, parts[0].length() - CAUSE.length()), whole, parts[1]);
+            return new Sentence(parts[0].substring(0, parts[0].length() - CAUSE.length()), whole, parts[1], "");
         }
         return quoting(whole, parts[0]);
     }
@@ -51,12 +64,14 @@ public final class Sentence {
     }
 
     public Sentence between(String before, String after) {
-        return new Sentence(before + plain + after, before + whole + after, quote);
+        return new Sentence(before + plain + after, before + whole + after, quote, outline);
     }
 
-    /** The result has only this one's quote in its field. */
+    /** The result has both quotes in its field, and the first outline. */
     public Sentence followedBy(Sentence other) {
-        return new Sentence(plain + other.plain, whole + other.whole, quote);
+        return new Sentence(plain + other.plain, whole + other.whole,
+                quote + (quote.isEmpty() || other.quote.isEmpty() ? "" : "; ") + other.quote,
+                outline.isEmpty() ? other.outline : outline);
     }
 
     /** Returns the form for consoles, health checks and the journal. */
@@ -72,6 +87,11 @@ public final class Sentence {
     /** Returns what the plain form leaves out, or an empty string. */
     public String quote() {
         return quote;
+    }
+
+    /** Returns the outline that {@link #ofFailure} was given, or an empty string. */
+    public String outline() {
+        return outline;
     }
 
     /** Returns whether there was one left to erase. */

@@ -43,8 +43,8 @@ public final class ViewerLimit {
     }
 
     /**
-     * For a text that is no {@link Sentence}: one that an earlier release has stored, or one about a failure of the
-     * provider or the server. A text that quotes no exception stays as it is.
+     * For a text that is no {@link Sentence}: one that an earlier release has stored, or one about a failed check or
+     * inquiry. A text that quotes no exception stays as it is.
      */
     public static String sentence(String text) {
         String shown = IN_DUMP.matcher(text).replaceAll("$1" + Privacy.HIDDEN);

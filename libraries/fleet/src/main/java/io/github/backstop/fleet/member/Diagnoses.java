@@ -287,16 +287,18 @@ public final class Diagnoses {
     }
 
     private boolean hasException() {
-        return !status.cause().isEmpty() && !status.awaits(Wait.CONNECTION)
-                && status.stoppedBy() != Stopper.RECOVERY_EXHAUSTED;
+        return status.hasCauseInBean();
     }
 
     private String ownReason() {
-        if (!hasException() && !status.cause().isEmpty() && !details.outline().isEmpty()) {
-            // The reason has only the outline of a connection's failure.
-            return Reason.parse(reason.replace(details.outline(), status.cause())).line();
+        String cause = status.cause();
+        if (cause.isEmpty() || (hasException() && status.condition() != Condition.STALLED)) {
+            return Reason.parse(cause.isEmpty() ? reason : reason.replace(cause, CauseLine.of(cause))).line();
+        } else if (!details.outline().isEmpty()) {
+            // The reason has only the outline of the provider's or the server's exception.
+            return Reason.parse(reason.replace(details.outline(), cause)).line();
         }
-        return Reason.parse(hasException() ? reason.replace(status.cause(), CauseLine.of(status.cause())) : reason)
-                .line();
+        // Of a saved stop, it has only the start.
+        return Reason.parse(hasException() || reason.contains(cause) ? reason : cause).line();
     }
 }

@@ -114,7 +114,8 @@ public record FleetPort(String name, String application, String destination, int
     /** Returns the servers whose messages keep failing, or the worst if none names a cause. */
     public Share failing() {
         return conditions.stream().filter(share -> share.condition().status().isStarted()
-                && !share.condition().status().cause().isEmpty()).findFirst().orElse(worst());
+                && !share.condition().status().cause().isEmpty()).min(Comparator.comparing(
+                        share -> share.condition().kind() == Condition.STALLED)).orElse(worst());
     }
 
     /** Returns whether something needs attention, whatever the condition is. */

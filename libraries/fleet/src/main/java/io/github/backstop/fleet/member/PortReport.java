@@ -35,7 +35,9 @@ record PortReport(String port, String application, String destination, PortCondi
     }
 
     private static String trouble(PortView started, PortCondition condition) {
-        return started.status().cause().isEmpty() ? started.problem() : started.problem()
-                + (started.problem().isEmpty() ? "" : "; ") + "most frequent cause: " + condition.outline();
+        String problem = started.problem();
+        // The cause of a stall is in the problem.
+        return started.status().cause().isEmpty() || problem.contains(condition.outline()) ? problem
+                : problem + (problem.isEmpty() ? "" : "; ") + "most frequent cause: " + condition.outline();
     }
 }

@@ -9,9 +9,9 @@ import java.util.regex.Pattern;
  *
  * @param nextAttempt ISO-8601; empty while an attempt is running
  * @param outages     pauses since the application started
- * @param problem     why the last attempt could not connect; empty if it could
+ * @param detail      why the last attempt could not connect; empty if it could
  */
-public record PauseView(boolean paused, String since, String cause, String nextAttempt, long outages, String problem) {
+public record PauseView(boolean paused, String since, String cause, String nextAttempt, long outages, String detail) {
 
     private static final Pattern CLASS_NAME = Pattern.compile("[\\w$]+(?:\\.[\\w$]+)+(?=[: ]|$)");
 

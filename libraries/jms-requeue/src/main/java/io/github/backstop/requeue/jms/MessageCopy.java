@@ -30,12 +30,22 @@ public record MessageCopy(String subject, ObjectReader objects) {
     private static final int CHUNK = 64 * 1024;
     /** The message must stay where it is, because a copy would lack a part of it. No other queue can help. */
     public static final class NotWholeException extends JMSException {
+        /** What its message says after the cause. */
+        public static final String REMEDY =
+                "; let the bean process the message, or move it with the provider's own tools";
         private static final long serialVersionUID = 1L;
 
-        NotWholeException(String part, Throwable cause) {
-            super("a copy would lack " + part + ": " + cause
-                    + "; let the bean process the message, or move it with the provider's own tools");
+        private final String lack;
+
+        NotWholeException(String lack, Throwable cause) {
+            super(lack + cause + REMEDY);
+            this.lack = lack;
             initCause(cause);
+        }
+
+        /** Returns what its message says before the cause. */
+        public String lack() {
+            return lack;
         }
     }
 
@@ -64,7 +74,8 @@ public record MessageCopy(String subject, ObjectReader objects) {
         } catch (jakarta.jms.IllegalStateException closedSession) {
             throw new RequeueConnection.NotConnectedException(closedSession);
         } catch (JMSException | ReflectiveOperationException | RuntimeException e) {
-            throw new NotWholeException(part, e instanceof InvocationTargetException ? e.getCause() : e);
+            throw new NotWholeException("a copy would lack " + part + ": ",
+                    e instanceof InvocationTargetException ? e.getCause() : e);
         }
     }
 

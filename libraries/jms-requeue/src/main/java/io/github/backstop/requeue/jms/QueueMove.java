@@ -14,6 +14,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /** One attempt to move one message: down the ladder until something takes it, or nothing does. */
 public final class QueueMove {
@@ -23,7 +25,7 @@ public final class QueueMove {
     private final Request request;
     private final RequeueConnection connection;
     private final Optional<String> source;
-    private final List<String> refusals = new ArrayList<>();
+    private final List<Map.Entry<String, Exception>> refusals = new ArrayList<>();
     private Optional<MoveId> id = Optional.empty();
 
     /**
@@ -99,7 +101,14 @@ public final class QueueMove {
 
     /** What the queues that did not take it said; blank if none was asked. */
     public String refusals() {
-        return String.join("; ", refusals);
+        return refusals(Exception::toString);
+    }
+
+    /** The same, with other words for their exceptions. */
+    public String refusals(Function<Exception, String> words) {
+        return refusals.stream()
+                .map(one -> "queue " + one.getKey() + " did not take it: " + words.apply(one.getValue()))
+                .collect(Collectors.joining("; "));
     }
 
     private static boolean isDiscardable(Message message) {
@@ -120,8 +129,7 @@ public final class QueueMove {
             throw e;
         } catch (JMSException | RuntimeException e) {
             RequeueMessage.SEND_REFUSED.log(request.subject, JmsTraits.idOf(request.message), queue, e);
-            // The text may quote the message, and its class marks where a viewer's sentence must end.
-            refusals.add("queue " + queue + " did not take it: " + e);
+            refusals.add(Map.entry(queue, e));
             return PutReason.of(e).number();
         }
     }

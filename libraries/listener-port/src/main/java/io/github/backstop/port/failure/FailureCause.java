@@ -2,6 +2,7 @@
 package io.github.backstop.port.failure;
 
 import io.github.backstop.common.privacy.Privacy;
+import io.github.backstop.common.privacy.Sentence;
 import io.github.backstop.formats.internal.TextCut;
 import java.util.Arrays;
 import java.util.List;
@@ -55,6 +56,11 @@ public record FailureCause(String exceptionClass, String message, String stackTo
         ExceptionChain chain = ExceptionChain.of(thrown);
         ExceptionChain.Link root = chain.root().orElseThrow();
         return new FailureCause(root.exceptionClass(), root.message(), top(root), chain);
+    }
+
+    /** Returns the text, which must start with a class or with own words and a colon, beside the outline. */
+    public static Sentence quoting(String text, Throwable thrown) {
+        return Sentence.ofFailure(text, text, of(thrown).outline());
     }
 
     /** Adds the chain of what the container threw, which may be null, if this cause is part of it. */

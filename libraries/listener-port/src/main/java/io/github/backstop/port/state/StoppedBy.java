@@ -42,7 +42,10 @@ public enum StoppedBy {
 
     /** Returns the reason of such a stop, given its whole form from a state file or from another server. */
     public Sentence savedReason(String whole) {
-        boolean quotes = this == POISON || this == SEQUENTIAL_FAILURES || this == BEAN;
-        return quotes ? Sentence.split(whole) : Sentence.of(whole);
+        return switch (this) {
+            case POISON, SEQUENTIAL_FAILURES, BEAN, RECOVERY_EXHAUSTED, NO_PLACE_FOR_MESSAGE, CONSUMER_FAILED ->
+                Sentence.split(whole);
+            default -> Sentence.of(whole);
+        };
     }
 }

@@ -19,6 +19,10 @@ public record PortStatus(Condition condition, State state, Stopper stoppedBy, Sc
 
     /** The key, beside {@link #fields}, of the port's reason without the text that {@code cause} has. */
     public static final String PLAIN_REASON = "reason";
+    /** The same for the port's problem. */
+    public static final String PLAIN_PROBLEM = "plainProblem";
+    private static final Set<Stopper> WITHOUT_DELIVERY = Set.of(Stopper.RECOVERY_EXHAUSTED,
+            Stopper.NO_PLACE_FOR_MESSAGE, Stopper.CONSUMER_FAILED, Stopper.CONFIGURATION);
 
     /** A port's own states, and two that only a console knows. */
     public enum State { STARTED, STOPPING, STOPPED, RECOVERING, HALF_OPEN, MISSING, UNKNOWN }
@@ -90,5 +94,10 @@ public record PortStatus(Condition condition, State state, Stopper stoppedBy, Sc
 
     public PortStatus with(Condition other) {
         return new PortStatus(other, state, stoppedBy, scope, waitsFor, cause);
+    }
+
+    /** Returns whether it has a cause that is neither a failed connection nor what made its consumer give up. */
+    public boolean hasCauseInBean() {
+        return !cause.isEmpty() && !awaits(Wait.CONNECTION) && !WITHOUT_DELIVERY.contains(stoppedBy);
     }
 }

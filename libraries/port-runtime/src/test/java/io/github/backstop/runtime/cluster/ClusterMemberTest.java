@@ -6,6 +6,7 @@ import static io.github.backstop.port.verdict.DeliveryOutcome.ROLLED_BACK;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.github.backstop.common.privacy.Sentence;
 import io.github.backstop.port.state.PortState.Kind;
 import io.github.backstop.port.state.StoppedBy;
 import io.github.backstop.runtime.support.FakeTopic;
@@ -68,7 +69,7 @@ class ClusterMemberTest {
         PortFixture one = started("one", "recoveryRetries", String.valueOf(Integer.MAX_VALUE));
         PortFixture two = started("two");
 
-        one.port.noPlaceForMessage("2053");
+        one.port.noPlaceForMessage(Sentence.of("2053"));
         settle();
         assertThat(two.port.state().kind()).isEqualTo(Kind.STARTED);
 

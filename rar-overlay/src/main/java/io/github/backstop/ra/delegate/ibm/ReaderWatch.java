@@ -2,6 +2,7 @@
 package io.github.backstop.ra.delegate.ibm;
 
 import com.ibm.mq.MQException;
+import io.github.backstop.common.privacy.Sentence;
 import io.github.backstop.ra.mq.MqFailure;
 import io.github.backstop.ra.support.OwnThreads;
 import io.github.backstop.runtime.Activation;
@@ -48,14 +49,14 @@ final class ReaderWatch implements DeliveryObserver, AutoCloseable {
         check = new ReaderCheck(own);
         String silence = own.silence;
         if (silence != null) {
-            activation.brokerUnreachable(ADAPTER, silence);
+            activation.brokerUnreachable(ADAPTER, Sentence.of(silence));
         }
     }
 
     void start() {
         timer = closed ? timer : activation.time().schedule(interval, () -> OwnThreads.start("reader", own.port, () -> {
-            PortScheduler.Timer limit = activation.time().schedule(LONGEST, () -> stall("no answer within "
-                    + LONGEST.toSeconds() + " s"));
+            PortScheduler.Timer limit = activation.time().schedule(LONGEST,
+                    () -> stall(Sentence.of("no answer within " + LONGEST.toSeconds() + " s")));
             try {
                 review();
             } finally {
@@ -105,12 +106,12 @@ final class ReaderWatch implements DeliveryObserver, AutoCloseable {
             if (wasConnected) {
                 look();
             } else {
-                stall(MqFailure.explain(e));
+                stall(MqFailure.explained(e));
             }
         }
     }
 
-    private void stall(String why) {
+    private void stall(Sentence why) {
         if (!closed) {
             activation.brokerUnreachable(own.connections.toString(), why);
         }

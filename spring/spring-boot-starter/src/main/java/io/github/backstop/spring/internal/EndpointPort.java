@@ -24,6 +24,7 @@ public record EndpointPort(String name, String destination, String state, String
     }
 
     static String problem(ListenerPortMXBean port) {
-        return ViewerLimit.appliesTo(false) ? ViewerLimit.sentence(port.getProblem()) : port.getProblem();
+        return ViewerLimit.appliesTo(false)
+                ? ViewerLimit.sentence(port.getStatus().getOrDefault(PortStatus.PLAIN_PROBLEM, "")) : port.getProblem();
     }
 }
