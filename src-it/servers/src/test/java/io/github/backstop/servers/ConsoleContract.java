@@ -153,8 +153,8 @@ abstract class ConsoleContract extends DeadLettersContract {
         "api/ports/lp/messages/history, 404, no listener port lp/messages",
         "api/ports/lp/stop?_=1, 404, 'no listener port lp/stop\"'",
         "api/ports?colour=red, 400, does not apply",
-        "api/failed-messages?most=x, 400, invalid most", "api/failed-messages?from=x, 400, invalid from",
-        "api/failed-messages?port, 400, invalid port", "api/failed-messages/export?port=NONE, 404, NONE"})
+        "api/failed-messages?most=x, 400, for most: expected", "api/failed-messages?from=x, 400, for from: expected",
+        "api/failed-messages?port, 400, for port: expected", "api/failed-messages/export?port=NONE, 404, NONE"})
     void answers(String path, int status, String text) throws Exception {
         HttpResponse<String> answer = operator.get(path);
 
@@ -164,7 +164,7 @@ abstract class ConsoleContract extends DeadLettersContract {
 
     @ParameterizedTest
     @CsvSource({"dryRun=true, filter=DESTQ(A) REASON(2053), 200", "dryRun=true, dryRun=false, 400", "'', dryRun=1, 400",
-        "'', dryrun=true, 400", "'', dryRun=%x, 400", "most=many, '', 409", "'', most=many, 409"})
+        "'', dryrun=true, 400", "'', dryRun=%x, 400", "most=many, '', 400", "'', most=many, 400"})
     void checksParametersInQueryAndForm(String query, String form, int status) throws Exception {
         HttpResponse<String> answer = operator.post("api/ports/LP.ORDERS/redrive?" + query, FORM, form);
 
