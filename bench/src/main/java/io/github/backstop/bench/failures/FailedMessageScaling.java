@@ -29,6 +29,7 @@ public final class FailedMessageScaling implements Benchmark {
     /** A page waits up to two seconds for the index, and then 300 ms for the search. */
     private static final int PAGE_WAIT_MILLIS = 2300;
     private static final double ALLOWED_TRIPS_RATIO = 1.05;
+    private static final Set<Figure> SEARCHES = Set.of(Figure.SEARCH, Figure.SEARCH_ALL);
 
     private record Probe(int size, Process process, PrintStream requests, BufferedReader answers) {
         double measure(Figure figure) throws IOException {
@@ -38,6 +39,14 @@ public final class FailedMessageScaling implements Benchmark {
                 throw new IOException(figure + " failed; see failures-" + size + ".log");
             }
             return Double.parseDouble(answer);
+        }
+
+        double mean(Figure figure, int times) throws IOException {
+            double sum = 0;
+            for (int i = 0; i < times; i++) {
+                sum += measure(figure);
+            }
+            return sum / times;
         }
     }
 
@@ -100,7 +109,7 @@ public final class FailedMessageScaling implements Benchmark {
             if (Set.of(Figure.OVERVIEW, Figure.GROUPS, Figure.PAGE, Figure.CHECKED_PAGE).contains(figure)) {
                 section.reach(Reach.atMost(ALLOWED_RATIO, name + ": time at 100 times the failed messages",
                         Sample.paired(values.get(2), values.get(0), (large, small) -> large / small), true));
-            } else if (figure == Figure.SEARCH || figure == Figure.SEARCH_ALL) {
+            } else if (SEARCHES.contains(figure)) {
                 section.reach(Reach.atMost(ALLOWED_FOR_TENFOLD, name + ": time at 10 times the failed messages",
                         Sample.paired(values.get(2), values.get(1), (large, small) -> large / small), true));
             } else if (figure == Figure.FIRST_ANSWER) {
@@ -119,7 +128,7 @@ public final class FailedMessageScaling implements Benchmark {
         List<List<Double>> values = probes.stream().<List<Double>>map(probe -> new ArrayList<>()).toList();
         for (int round = isSmoke(setting) ? figure.rounds - 1 : -figure.warmUps; round < figure.rounds; round++) {
             for (int i = 0; i < probes.size(); i++) {
-                double value = probes.get(i).measure(figure);
+                double value = probes.get(i).mean(figure, repeats(figure, probes.get(i), probes));
                 if (round >= 0) {
                     values.get(i).add(value);
                     setting.report().raw("11 " + figure, String.valueOf(probes.get(i).size()), round,
@@ -128,5 +137,10 @@ public final class FailedMessageScaling implements Benchmark {
             }
         }
         return values;
+    }
+
+    /** The compared sizes search as many messages in a round, or the smaller would be timed while it still compiles. */
+    private static int repeats(Figure figure, Probe probe, List<Probe> probes) {
+        return SEARCHES.contains(figure) && probe == probes.get(1) ? probes.get(2).size() / probe.size() : 1;
     }
 }
