@@ -53,7 +53,7 @@ public class BackstopActivationSpec extends ActivationBean implements Activation
         try {
             ActivationConfig.of(this, adapter).portSettings(Map.of());
         } catch (InvalidPropertyException e) {
-            RefusedActivations.refused("", this, e.getMessage());
+            RefusedActivations.refused("", this, e.sentence());
             throw Refusals.of(e);
         }
     }

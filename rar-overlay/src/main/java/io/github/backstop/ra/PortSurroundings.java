@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra;
 
+import io.github.backstop.common.privacy.Sentence;
 import io.github.backstop.common.property.PropertyDefinition;
 import io.github.backstop.port.config.PortSettings;
 import io.github.backstop.port.explain.SituationProperties;
+import io.github.backstop.port.message.MessageRefusedException;
 import io.github.backstop.ra.check.PortCheck;
 import io.github.backstop.ra.check.SubscriptionFindings;
 import io.github.backstop.ra.config.ActivationConfig;
@@ -20,6 +22,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 
 /**
  * What an explanation has to know of a bean and of what it gets messages from.
@@ -57,27 +60,27 @@ record PortSurroundings(MessageEndpointFactory factory, ActivationConfig config,
     /** Asks each queue manager that the port reads. */
     List<PortCheck.Answer> answers(PortSettings settings, Optional<GroupPort> group) {
         if (config.delegate().isPresent()) {
-            return List.of(new PortCheck.Answer("", of(settings), ""));
+            return List.of(new PortCheck.Answer("", of(settings), Sentence.of("")));
         } else if (group.isEmpty()) {
             return List.of(answer("", connections(), settings));
         }
         try {
             return group.get().answeringMembers().stream()
                     .map(member -> answer(member.name(), member.connections(), settings)).toList();
-        } catch (IllegalStateException noneAnswers) {
-            return List.of(new PortCheck.Answer("", withBean(Map.of(), settings), noneAnswers.getMessage()));
+        } catch (MessageRefusedException noneAnswers) {
+            return List.of(new PortCheck.Answer("", withBean(Map.of(), settings), noneAnswers.sentence()));
         }
     }
 
     private PortCheck.Answer answer(String member, MqConnections connections, PortSettings settings) {
-        StringBuilder failure = new StringBuilder();
-        Map<String, String> known = Surroundings.of(connections, origin, settings, failure::append);
+        AtomicReference<Sentence> failure = new AtomicReference<>(Sentence.of(""));
+        Map<String, String> known = Surroundings.of(connections, origin, settings, failure::set);
         if (config.subscription().isPresent() && known.containsKey(SituationProperties.DEADQ.name())) {
             // The queue manager has answered, and a subscriber delivers without access to its queue.
-            return new PortCheck.Answer(member, withBean(known, settings), "",
+            return new PortCheck.Answer(member, withBean(known, settings), Sentence.of(""),
                     SubscriptionFindings.of("port " + port, connections, origin.subscriptionQueues()));
         }
-        return new PortCheck.Answer(member, withBean(known, settings), failure.toString());
+        return new PortCheck.Answer(member, withBean(known, settings), failure.get());
     }
 
     private MqConnections connections() {

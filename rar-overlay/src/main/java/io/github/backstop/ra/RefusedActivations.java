@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra;
 
+import io.github.backstop.common.privacy.Sentence;
 import io.github.backstop.common.property.InvalidPropertyException;
 import io.github.backstop.port.status.RefusedPorts;
 import io.github.backstop.ra.support.AdapterMessage;
@@ -15,17 +16,17 @@ final class RefusedActivations {
     private RefusedActivations() {
     }
 
-    static void refused(String bean, ActivationSpec spec, String reason) {
+    static void refused(String bean, ActivationSpec spec, Sentence reason) {
         String name = bean;
         if (spec instanceof BackstopActivationSpec ours) {
             Map<String, String> values = values(ours);
             name = names(bean, values).findFirst().orElseThrow();
             ports().add(new RefusedPorts.Refusal(name, bean,
                     given(values, "queueName", "destination", "destinationLookup").findFirst().orElse(""),
-                    String.valueOf(reason)));
+                    reason.plain()));
         }
         // some servers swallow the exception, and others bury it in their own
-        AdapterMessage.REFUSED.log(bean.isEmpty() ? name : bean, reason);
+        AdapterMessage.REFUSED.log(bean.isEmpty() ? name : bean, reason.whole());
     }
 
     /** An earlier refusal may have known less of the port, and so have used another of its names. */

@@ -100,7 +100,8 @@ public final class Check {
 
     private void addFindings(CheckedPort port, Answer<List<Finding>> answer, String subject, String what) {
         List<Finding> findings = read(answer, why -> List.of(Rule.NO_ANSWER.of(subject,
-                what + " was not checked: " + why, "remove that cause, and check again")));
+                what + " was not checked: " + why.plain(), "remove that cause, and check again")
+                .because(why.quote())));
         findings.forEach(finding -> add(finding, port.server().name()));
     }
 
@@ -108,7 +109,7 @@ public final class Check {
         Map<FleetServer, NodeId> ids = new LinkedHashMap<>();
         answers.forEach((port, answer) -> {
             Optional<NodeId> id = read(answer, why -> {
-                add(Finding.unchecked("server " + port.server().name(), "its node id: " + why,
+                add(Finding.unchecked("server " + port.server().name(), "its node id: " + why.plain(),
                         "on WildFly, make sure that no other server has it"), port.server().name());
                 return Optional.empty();
             });
@@ -149,7 +150,7 @@ public final class Check {
         for (List<CheckedPort> users : answers.usersOfEachChannel()) {
             CheckedPort first = users.get(0);
             ChannelLimits limits = read(answers.limits.get(first),
-                    why -> ChannelLimits.unread("", "port " + first.name() + " could not be asked: " + why));
+                    why -> ChannelLimits.unread("", "port " + first.name() + " could not be asked: " + why.plain()));
             Map<String, List<ChannelUse>> servers = users.stream().collect(Collectors.groupingBy(
                     user -> user.server().name(), Collectors.mapping(answers.channels::get, Collectors.toList())));
             new ChannelNeed(servers.values()).compare(answers.channels.get(first).channel(), limits)

@@ -118,6 +118,23 @@ class AllQueuesSearchTest extends Incident {
     }
 
     @Test
+    void aBlankFieldOfTheFormIsNoCondition() throws Exception {
+        stoppedPort("ORDERS");
+        sender.put("BOQ", Sender.text("ORD-1"), Sender.text("ORD-2"));
+
+        for (String blank : List.of("", " ")) {
+            await().untilAsserted(() -> {
+                Http form = Http.get("/messages", null).parameter("body", "ORD-1").as(Http.OPERATOR);
+                List.of("port", "queue", "place", "group", "messageId", "correlationId", "from", "to", "property",
+                        "text").forEach(field -> form.parameter(field, blank));
+
+                assertThat(MessagePages.of(console, form)).containsOnlyOnce("href=\"message?id=")
+                        .contains("href=\"confirm?body=ORD-1");
+            });
+        }
+    }
+
+    @Test
     void itSaysNoneOnlyIfItHasReadEverything() throws Exception {
         stoppedPort("ORDERS");
         stoppedPort("OTHER"); // has no trash queue

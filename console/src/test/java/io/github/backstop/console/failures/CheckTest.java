@@ -19,6 +19,7 @@ import io.github.backstop.fleet.member.TestServer;
 import io.github.backstop.port.check.PortFindings;
 import io.github.backstop.port.explain.Situation;
 import io.github.backstop.port.management.ListenerPortMXBean;
+import io.github.backstop.port.status.PortStatus;
 import io.github.backstop.qmgr.record.Verb;
 import io.github.backstop.ra.BackstopActivationSpec;
 import io.github.backstop.ra.server.Ports;
@@ -195,6 +196,7 @@ class CheckTest extends Incident {
 
         assertThat(console.send("POST /ports/LP.ORDERS/start")).startsWith("200").contains("is now started" + unsaved);
         assertThat(rules()).contains("STATE_NOT_KEPT");
+        assertThat(Ports.port("LP.ORDERS").getStatus().get(PortStatus.PLAIN_PROBLEM)).endsWith("Exception");
         assertThat(console.send("POST /ports/LP.ORDERS/stop")).startsWith("200").contains("is now stopped" + unsaved);
 
         Files.delete(state);

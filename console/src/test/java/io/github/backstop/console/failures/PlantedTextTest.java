@@ -133,8 +133,28 @@ class PlantedTextTest extends Incident {
             spec.setPort(String.valueOf(unused));
         });
         Ports.awaitState("LP.REFUNDS", "RECOVERING");
+        await().until(() -> console.send("GET /ports/LP.REFUNDS"), port -> port.contains("connecting: "));
 
-        assertOnlyOperatorsGet("LP.REFUNDS", "JMSWMQ0018", "MQRC_HOST_NOT_AVAILABLE 2538");
+        for (String words : List.of("JMSWMQ0018", "AMQ9204")) {
+            assertOnlyOperatorsGet("LP.REFUNDS", words, "MQRC_HOST_NOT_AVAILABLE 2538");
+        }
+        EveryAnswer application = new EveryAnswer(console);
+        assertThat(await().until(() -> application.askPage("/messages").toViewer(), page -> page.contains("2538")))
+                .doesNotContain("AMQ9204");
+    }
+
+    @Test
+    void onlyOperatorsGetTheClientsWordsAboutARefusedSetting() throws Exception {
+        activate("ORDERS", spec -> spec.setMessageSelector("JMSPriority >"));
+        await().until(Ports.port("LP.ORDERS")::getStoppedBy, "CONFIGURATION"::equals);
+        journal.flush();
+
+        for (String target : List.of("/ports/LP.ORDERS", "/ports/LP.ORDERS/history", "/check")) {
+            assertThat(console.send("GET " + target)).contains("JMSWMQ");
+            assertThat(console.send("GET " + target, Http.VIEWER))
+                    .contains("JMSPriority > is invalid", "MQRC_SELECTOR_SYNTAX_ERROR")
+                    .doesNotContainPattern("JMSWMQ\\d+:");
+        }
     }
 
     @Test

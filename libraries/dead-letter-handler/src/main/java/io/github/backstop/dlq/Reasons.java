@@ -72,6 +72,12 @@ public final class Reasons {
                 : LinkedCauses.appendTo(reason, failure);
     }
 
+    /** As {@link #explain} without the client's words, for an answer that a viewer can get. */
+    public static String plain(MQException failure) {
+        String reason = describe(failure.getReason());
+        return failure instanceof ConnectFailure own ? reason + ": " + own.sentence().plain() : reason;
+    }
+
     /** As {@link #explain}, for a command. It adds what to check after a 2035, which has several causes. */
     public static String advise(MQException failure) {
         if (failure.getReason() != ReasonCode.NOT_AUTHORIZED.number()) {

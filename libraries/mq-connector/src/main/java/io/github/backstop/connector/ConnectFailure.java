@@ -4,6 +4,7 @@ package io.github.backstop.connector;
 import com.ibm.mq.MQException;
 import com.ibm.mq.constants.CMQC;
 import com.ibm.mq.constants.MQConstants;
+import io.github.backstop.common.privacy.Sentence;
 import io.github.backstop.common.property.InvalidPropertyException;
 import java.io.IOException;
 import java.util.List;
@@ -17,19 +18,25 @@ public final class ConnectFailure extends MQException {
             CMQC.MQRC_Q_MGR_NOT_AVAILABLE, CMQC.MQRC_STANDBY_Q_MGR, CMQC.MQRC_MODULE_NOT_FOUND);
 
     private final String explanation;
+    private final transient Sentence sentence;
 
     ConnectFailure(int reason, String explanation) {
+        this(reason, Sentence.of(explanation));
+    }
+
+    ConnectFailure(int reason, Sentence explanation) {
         super(CMQC.MQCC_FAILED, reason, MqConnector.class.getSimpleName());
-        this.explanation = explanation;
+        this.explanation = explanation.whole();
+        sentence = explanation;
     }
 
     static ConnectFailure invalid(InvalidPropertyException refused) {
         if (refused.property().equals(SecurityProperties.CIPHER_SUITE.name())) {
-            ConnectFailure failure = new ConnectFailure(CMQC.MQRC_UNSUPPORTED_CIPHER_SUITE, refused.getMessage());
+            ConnectFailure failure = new ConnectFailure(CMQC.MQRC_UNSUPPORTED_CIPHER_SUITE, refused.sentence());
             failure.initCause(refused); // stops a port, whereas a store that is missing may still arrive
             return failure;
         }
-        return new ConnectFailure(CMQC.MQRC_KEY_REPOSITORY_ERROR, refused.getMessage());
+        return new ConnectFailure(CMQC.MQRC_KEY_REPOSITORY_ERROR, refused.sentence());
     }
 
     static ConnectFailure paused() {
@@ -77,7 +84,8 @@ public final class ConnectFailure extends MQException {
 
     /** The cause tells a socket that broke from a certificate that was refused, which have the same reason. */
     private static ConnectFailure ofTls(int reason, Throwable root) {
-        ConnectFailure failure = new ConnectFailure(reason, "the TLS connection failed: " + root(root));
+        ConnectFailure failure = new ConnectFailure(reason,
+                Sentence.ofException(root(root), root).between("the TLS connection failed: ", ""));
         if (root instanceof IOException) {
             failure.initCause(root);
         }
@@ -94,8 +102,9 @@ public final class ConnectFailure extends MQException {
         String url = table.url().toString();
         String masked = ConnectionProperties.CCDT_URL.show(url);
         String fault = TableFault.describe(reason, table, thrown);
-        return new ConnectFailure(reason, "cannot connect with channel table " + masked + " (reason " + reason + "): "
-                + hide(hide(fault.replace(url, masked), table.url().getUserInfo()), table.url().getQuery()));
+        String words = hide(hide(fault.replace(url, masked), table.url().getUserInfo()), table.url().getQuery());
+        return new ConnectFailure(reason, Sentence.ofException(words, thrown)
+                .between("cannot connect with channel table " + masked + " (reason " + reason + "): ", ""));
     }
 
     static String root(Throwable thrown) {
@@ -119,6 +128,11 @@ public final class ConnectFailure extends MQException {
     private static int reason(Exception thrown) {
         return LinkedCauses.chain(thrown).stream().filter(MQException.class::isInstance)
                 .map(cause -> ((MQException) cause).getReason()).findFirst().orElse(CMQC.MQRC_UNEXPECTED_ERROR);
+    }
+
+    /** Returns the message, with the text of any other exception in a field of its own. */
+    public Sentence sentence() {
+        return sentence;
     }
 
     @Override

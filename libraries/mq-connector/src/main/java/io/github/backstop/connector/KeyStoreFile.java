@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.connector;
 
+import io.github.backstop.common.privacy.Sentence;
 import io.github.backstop.common.property.InvalidPropertyException;
 import io.github.backstop.common.property.PropertyValues;
 import java.io.File;
@@ -70,7 +71,7 @@ record KeyStoreFile(String property, String path, String password, String type) 
             factory.init(store, password.toCharArray());
             return factory.getKeyManagers();
         } catch (IOException | GeneralSecurityException | InvalidPathException e) {
-            throw unusable(e.toString());
+            throw unusable(Sentence.ofException(e));
         }
     }
 
@@ -87,7 +88,7 @@ record KeyStoreFile(String property, String path, String password, String type) 
             }
             return found;
         } catch (IOException | GeneralSecurityException | InvalidPathException e) {
-            throw unusable(e.toString());
+            throw unusable(Sentence.ofException(e));
         }
     }
 
@@ -101,7 +102,7 @@ record KeyStoreFile(String property, String path, String password, String type) 
             factory.init(store);
             return factory.getTrustManagers();
         } catch (IOException | GeneralSecurityException | InvalidPathException e) {
-            throw unusable(e.toString());
+            throw unusable(Sentence.ofException(e));
         }
     }
 
@@ -139,8 +140,12 @@ record KeyStoreFile(String property, String path, String password, String type) 
     }
 
     private InvalidPropertyException unusable(String reason) {
-        return InvalidPropertyException.because(property, path, "the store cannot be used (" + reason
-                + "); check the file and " + property + "Password");
+        return unusable(Sentence.of(reason));
+    }
+
+    private InvalidPropertyException unusable(Sentence reason) {
+        return InvalidPropertyException.because(property, path,
+                reason.between("the store cannot be used (", "); check the file and " + property + "Password"));
     }
 
     @Override

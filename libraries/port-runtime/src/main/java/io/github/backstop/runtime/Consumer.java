@@ -55,7 +55,7 @@ final class Consumer {
         members = new Members(builder.identity.name(), builder.delegate);
         first = new FirstStart(guarded, builder.memory, builder.scheduler);
         startSettings = new StartSettings(builder, members,
-                why -> port.notices.write(PortMessage.SETTINGS_KEPT, "", why));
+                why -> port.notices.writeQuoting(PortMessage.SETTINGS_KEPT, why));
         scheduler = builder.scheduler;
         halfOpen = new HalfOpenMode(port, guarded, this, scheduler);
         restarts = new Restarts(port, guarded, this, builder);
@@ -210,7 +210,7 @@ final class Consumer {
     /** @param attempted whether this uses up one of recoveryRetries */
     void notOpened(Throwable cause, boolean attempted) {
         if (cause instanceof InvalidPropertyException refused) {
-            end(StoppedBy.CONFIGURATION, Sentence.of(cause.getMessage()));
+            end(StoppedBy.CONFIGURATION, refused.sentence());
             guarded.stopFault = guarded.reasons.explain("MQ refused " + refused.property() + ": ", Caller.PORT,
                     MqReason.of(refused));
         } else {

@@ -11,6 +11,7 @@ import io.github.backstop.port.failure.FailureCause;
 import io.github.backstop.port.state.PortIdentity;
 import io.github.backstop.port.state.PortState;
 import io.github.backstop.port.state.StoppedBy;
+import io.github.backstop.port.status.ConnectProblem;
 import io.github.backstop.port.status.StopWording;
 
 /**
@@ -76,7 +77,8 @@ record EventText(PortMessage message, String line) {
     }
 
     static Sentence quoting(Throwable thrown) {
-        return FailureCause.quoting(explain(thrown), thrown);
+        return thrown instanceof ConnectProblem problem ? problem.sentence()
+                : FailureCause.quoting(explain(thrown), thrown);
     }
 
     static Sentence last(FailedDelivery failure) {

@@ -79,7 +79,7 @@ final class FirstStart {
                     log.write(PortMessage.SAVED_START, guarded.identity.name(), left.since(), memory));
             return saved;
         } catch (IOException e) {
-            log.write(PortMessage.STATE_NOT_READ, guarded.identity.name(), memory, e.getMessage());
+            log.write(PortMessage.STATE_NOT_READ, guarded.identity.name(), memory, StateMemory.explain(e));
             // This owner raises an alert and is never saved, so the file stays until somebody decides.
             return Optional.of(new LeftState(StoppedBy.CONFIGURATION, guarded.now(), "its saved state in " + memory
                     + " may have been a stop, but " + e.getMessage() + "; starting the port discards the file"));

@@ -66,7 +66,7 @@ final class GuardedState {
     /** Keeps the failure of a connection, and returns it in words. */
     Sentence notConnected(Throwable cause) {
         connectionFailure = cause;
-        return cause instanceof ConnectProblem problem ? problem.sentence() : EventText.quoting(cause);
+        return EventText.quoting(cause);
     }
 
     /** Returns whether the last failure to connect was that another consumer has the subscription. */

@@ -76,7 +76,7 @@ final class Opening {
             open(values).flatMap(failure -> goBack(values, failure)).ifPresent(failure ->
                     ifUnderWay(() -> consumer.notOpened(failure.cause(), failure.attempted())));
         } catch (RuntimeException | Error e) {
-            Sentence reason = e instanceof InvalidPropertyException ? Sentence.of(e.getMessage())
+            Sentence reason = e instanceof InvalidPropertyException refused ? refused.sentence()
                     : EventText.quoting(e);
             ifUnderWay(() -> consumer.end(StoppedBy.CONFIGURATION, reason));
         } finally {
@@ -100,8 +100,9 @@ final class Opening {
         }
         Optional<Failure> second = open(former.get());
         if (blamed || opened) {
-            settings.skip(values, failure.isRefusal() ? failure.cause().getMessage()
-                    : "the consumer did not open with the saved values: " + EventText.explain(failure.cause()));
+            settings.skip(values, failure.cause() instanceof InvalidPropertyException refused ? refused.sentence()
+                    : EventText.quoting(failure.cause())
+                            .between("the consumer did not open with the saved values: ", ""));
             return second;
         }
         ifUnderWay(() -> consumer.putInForce(values)); // the provider is away, and they may say how long to wait

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.runtime;
 
+import io.github.backstop.common.log.SafeText;
 import io.github.backstop.common.privacy.Sentence;
 import io.github.backstop.platform.PayaraRecovery;
 import io.github.backstop.platform.recovery.AwaitedResource;
@@ -154,7 +155,8 @@ public final class PortHealth {
     private Sentence problem(List<AwaitedResource> waits) {
         return guarded.read(() -> Stream.of(waits.stream().map(AwaitedResource::description).map(Sentence::of),
                 obstacles(), hung().map(this::describe).map(Sentence::of),
-                Stream.of(ownFault, saved.problem(), lockedMessages.get(), waits.isEmpty() ? awaitedRecovery() : "",
+                Stream.of(Sentence.of(ownFault), saved.problem()),
+                Stream.of(lockedMessages.get(), waits.isEmpty() ? awaitedRecovery() : "",
                         Objects.toString(queuedWork.get(), ""), guarded.deliveries.record.putBacks().problem())
                         .map(Sentence::of))
                 .flatMap(problems -> problems).filter(problem -> !problem.plain().isEmpty())
@@ -190,8 +192,9 @@ public final class PortHealth {
     }
 
     /** Adds the loss or return of a member of its queue manager group to the port's history. The caller logs it. */
-    public void memberChanged(String id, String text) {
-        notices.history().add(new HistoryEntry(notices.clock().instant(), id, text, "", ""), List.of());
+    public void memberChanged(String id, String text, String detail) {
+        notices.history().add(new HistoryEntry(notices.clock().instant(), id, text, "", "", SafeText.line(detail)),
+                List.of());
     }
 
     /** No work of the port is overdue any more. */

@@ -37,7 +37,7 @@ final class SavedState implements PortEventListener {
     private final PortScheduler scheduler;
     private final BooleanSupplier startedOnRequest;
     private final PortLog log = new PortLog();
-    private volatile String problem = "";
+    private volatile Sentence problem = Sentence.of("");
 
     // guarded by this, which is taken before the port's lock
     private boolean running;
@@ -53,8 +53,8 @@ final class SavedState implements PortEventListener {
         scheduler = builder.scheduler;
     }
 
-    /** Returns why a restart would undo the last start or stop, or an empty string. */
-    String problem() {
+    /** Returns why a restart would undo the last start or stop, or an empty sentence. */
+    Sentence problem() {
         return problem;
     }
 
@@ -155,15 +155,16 @@ final class SavedState implements PortEventListener {
         try {
             unsaved.apply();
             unsaved = null;
-            if (!problem.isEmpty()) {
+            if (!problem.plain().isEmpty()) {
                 log.write(PortMessage.STATE_KEPT, guarded.identity.name(), memory);
             }
-            problem = "";
+            problem = Sentence.of("");
         } catch (IOException e) {
-            if (problem.isEmpty() || closed) {
+            if (problem.plain().isEmpty() || closed) {
                 log.write(PortMessage.STATE_NOT_KEPT, guarded.identity.name(), memory, e);
             }
-            problem = "its state is not saved yet, so a restart may undo it: " + memory + ": " + e;
+            problem = Sentence.ofException(e)
+                    .between("its state is not saved yet, so a restart may undo it: " + memory + ": ", "");
             retryLater();
         }
     }

@@ -34,7 +34,7 @@ public record SettingsStore(Optional<Supplier<PortSettings>> reader, boolean sho
 
     /** Describes settings that the reader has refused. */
     public SavedSettings refused(InvalidPropertyException refusal) {
-        return new SavedSettings(List.of(), refusal.getMessage(), howToChange,
+        return new SavedSettings(List.of(), refusal.sentence().plain(), howToChange,
                 refusal.needsRestart() ? refusal.property() + "=" + refusal.value() : "", dropped.get());
     }
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.runtime;
 
+import io.github.backstop.common.privacy.Sentence;
 import io.github.backstop.common.property.InvalidPropertyException;
 import io.github.backstop.common.property.SettingInForce;
 import io.github.backstop.common.property.SettingSource;
@@ -29,13 +30,13 @@ import java.util.stream.Stream;
 final class StartSettings {
 
     /** Saved values with which a consumer did not open. */
-    private record Failed(PortSettings values, String why) { }
+    private record Failed(PortSettings values, Sentence why) { }
 
     final SettingsStore store;
     /** The lines that the latest start has logged about its settings. */
     final Set<String> warnings = new CopyOnWriteArraySet<>();
     private final Supplier<PortSettings> source;
-    private final java.util.function.Consumer<String> warn;
+    private final java.util.function.Consumer<Sentence> warn;
 
     private volatile DestinationFacts facts; // changed under the port's lock
     private volatile PortSettings inForce; // null before the first start
@@ -45,7 +46,7 @@ final class StartSettings {
     private volatile String problem = "";
 
     /** @param warn is told, outside the port's lock, of each new reason for doing without the saved values */
-    StartSettings(ListenerPortBuilder builder, Members members, java.util.function.Consumer<String> warn) {
+    StartSettings(ListenerPortBuilder builder, Members members, java.util.function.Consumer<Sentence> warn) {
         source = builder.settings;
         store = builder.store;
         facts = builder.kind.filter(kind -> !kind.isWrapped()).map(DestinationFacts::of)
@@ -87,24 +88,25 @@ final class StartSettings {
             if (failed.filter(last -> !areSame(last.values(), saved)).isPresent()) {
                 tryAgain();
             }
-            note(areSame(saved, inForce) ? "" : obstacle(saved, facts));
+            note(areSame(saved, inForce) ? Sentence.of("") : obstacle(saved, facts));
             return problem.isEmpty() ? saved : inForce;
         } catch (InvalidPropertyException invalid) {
-            note(invalid.getMessage());
+            note(invalid.sentence());
             return inForce;
         }
     }
 
-    private void note(String found) {
-        if (!found.isEmpty() && !found.equals(problem)) {
+    private void note(Sentence found) {
+        if (!found.whole().isEmpty() && !found.whole().equals(problem)) {
             warn.accept(found);
         }
-        problem = found;
+        problem = found.whole();
     }
 
-    private String obstacle(PortSettings saved, DestinationFacts known) {
-        return SettingsDecision.of(saved, known).refusal().map(Exception::getMessage)
-                .or(() -> failed.filter(last -> areSame(last.values(), saved)).map(Failed::why)).orElse("");
+    private Sentence obstacle(PortSettings saved, DestinationFacts known) {
+        return SettingsDecision.of(saved, known).refusal().map(InvalidPropertyException::sentence)
+                .or(() -> failed.filter(last -> areSame(last.values(), saved)).map(Failed::why))
+                .orElse(Sentence.of(""));
     }
 
     /** Returns why the latest start did without the saved values, or an empty string. */
@@ -138,7 +140,7 @@ final class StartSettings {
     }
 
     /** Reconnections do without these values, until {@link #tryAgain}. */
-    void skip(PortSettings values, String why) {
+    void skip(PortSettings values, Sentence why) {
         failed = Optional.of(new Failed(values, why));
         note(why);
     }
@@ -159,7 +161,7 @@ final class StartSettings {
                 .filter(one -> !Objects.equals(before.get(one.name()), now.get(one.name()))
                         && (!one.value().equals(shown.get(one.name())) || sourceMatters(one.name(), mode)))
                 .map(one -> new SavedSettings.SavedValue(one.name(), one.value(), shown.get(one.name()), one.unit()))
-                .toList(), obstacle(saved.get(), known));
+                .toList(), obstacle(saved.get(), known).plain());
     }
 
     /** Returns whether it makes a difference that a value is set, even to what the port has anyway. */

@@ -174,7 +174,9 @@ class SettingsChangeTest {
 
         assertThat(fixture.delegate.attempts()).isEqualTo(3);
         assertThat(port.state().kind()).isEqualTo(failures == 1 ? PortState.Kind.STARTED : PortState.Kind.RECOVERING);
-        assertThat(change.saved().problem()).contains("channel full");
+        assertThat(change.saved().problem()).contains("java.io.IOException").doesNotContain("channel full");
+        assertThat(port.history()).anyMatch(entry -> entry.detail().contains("channel full")
+                && entry.id().equals("BSTP6501W") && !entry.text().contains("channel full"));
         reconnect();
         assertRunsWith(3);
         assertThat(apply().done()).isTrue();

@@ -227,8 +227,8 @@ public final class MqMessages implements QueuedMessages {
     }
 
     private String describe(MQException e) {
-        return ConnectAdvice.introduction(e) + "completion code " + e.getCompCode() + ", " + MqFailure.of(e).text()
-                + " on " + connections;
+        return ConnectAdvice.introduction(e) + "completion code " + e.getCompCode() + ", "
+                + MqFailure.named(e).plain() + " on " + connections;
     }
 
     private <T> T on(Feature feature, List<MessagePlace> places, Call<T> call) {

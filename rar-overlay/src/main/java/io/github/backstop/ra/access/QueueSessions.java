@@ -66,7 +66,7 @@ final class QueueSessions {
         try {
             return ContextLoader.callAsAdapter(call);
         } catch (MQException e) {
-            String refusal = ConnectAdvice.introduction(e) + Reasons.explain(e);
+            String refusal = ConnectAdvice.introduction(e) + Reasons.plain(e);
             throw new IllegalStateException(refusal + switch (e.getReason()) {
                 case CMQC.MQRC_NOT_AUTHORIZED -> "; " + ifNotAuthorized;
                 case CMQC.MQRC_OPTION_NOT_VALID_FOR_TYPE -> "; only a local queue can be read";

@@ -37,7 +37,7 @@ public final class ChannelInquiry {
                 }
             } catch (MQException e) {
                 return ChannelLimits.unread(connection.ccdtUrl().isBlank() ? connection.channel() : "",
-                        "the connection failed with " + MqFailure.of(e).text());
+                        "the connection failed with " + MqFailure.named(e).plain());
             }
         });
     }

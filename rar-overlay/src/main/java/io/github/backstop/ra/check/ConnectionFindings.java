@@ -62,7 +62,7 @@ public final class ConnectionFindings {
         try {
             all = ConnectionConfig.of(properties).clientCertificates();
         } catch (InvalidPropertyException unreadable) {
-            return List.of(Finding.unchecked(subject, dates + ", because " + unreadable.getMessage(),
+            return List.of(Finding.unchecked(subject, dates + ", because " + unreadable.sentence().plain(),
                     "correct that before the port reconnects"));
         }
         if (all.isEmpty() && (properties.containsKey("sslCipherSuite") || connection.table().isPresent())) {

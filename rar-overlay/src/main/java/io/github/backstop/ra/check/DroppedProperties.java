@@ -47,8 +47,8 @@ public final class DroppedProperties {
     }
 
     private static List<Finding> notChecked(IllegalStateException unreadable, String remedy) {
-        return List.of(Rule.NO_ANSWER.of(ServerFindings.SERVER, "the names of properties were not checked: "
-                + unreadable.getMessage(), remedy));
+        return List.of(Rule.NO_ANSWER.of(ServerFindings.SERVER, "the names of properties were not checked", remedy)
+                .because(unreadable.toString()));
     }
 
     /** Returns a sentence for each property that Payara drops from this administered object. */

@@ -2,6 +2,7 @@
 package io.github.backstop.ra.check;
 
 import com.ibm.mq.MQException;
+import io.github.backstop.common.privacy.Sentence;
 import io.github.backstop.common.property.SettingSource;
 import io.github.backstop.port.check.CapacityFindings;
 import io.github.backstop.port.check.ChannelUse;
@@ -66,9 +67,9 @@ public record PortCheck(ListenerPort port, ActivationConfig config, Supplier<Lis
      * @param failure why the queue manager did not tell everything; usually empty
      * @param notes   on the access to a subscription's queue
      */
-    public record Answer(String member, Map<String, String> values, String failure, List<Finding> notes) {
+    public record Answer(String member, Map<String, String> values, Sentence failure, List<Finding> notes) {
 
-        public Answer(String member, Map<String, String> values, String failure) {
+        public Answer(String member, Map<String, String> values, Sentence failure) {
             this(member, values, failure, List.of());
         }
     }
@@ -196,11 +197,11 @@ public record PortCheck(ListenerPort port, ActivationConfig config, Supplier<Lis
                 !subscription.durable() || !answer.values().containsKey(SituationProperties.QUEUE.name())).isPresent();
         List<Finding> found = new ArrayList<>(PortFindings.of(subject,
                 new PortValues(port).situation(answer.values()),
-                answer.failure().isEmpty() && !unchecked));
+                answer.failure().plain().isEmpty() && !unchecked));
         found.addAll(answer.notes());
-        if (!answer.failure().isEmpty()) {
-            found.add(Rule.NO_ANSWER.of(subject, "its queues were not checked: " + answer.failure(),
-                    "run backstop doctor with the port's connection and user"));
+        if (!answer.failure().plain().isEmpty()) {
+            found.add(Rule.NO_ANSWER.of(subject, "its queues were not checked: " + answer.failure().plain(),
+                    "run backstop doctor with the port's connection and user").because(answer.failure().quote()));
         }
         if (unchecked) {
             found.add(Finding.unchecked(subject, "the queue behind its subscription",

@@ -80,8 +80,8 @@ final class ServerCheck {
             }
             return setup;
         } catch (IllegalStateException unreadable) {
-            found.add(Rule.NO_ANSWER.of(ServerFindings.SERVER, SETUP + " were not checked: " + unreadable.getMessage(),
-                    REMEDY));
+            found.add(Rule.NO_ANSWER.of(ServerFindings.SERVER, SETUP + " were not checked", REMEDY)
+                    .because(unreadable.toString()));
             return Optional.empty();
         }
     }

@@ -2,6 +2,7 @@
 package io.github.backstop.ra.check;
 
 import com.ibm.mq.MQException;
+import io.github.backstop.common.privacy.Sentence;
 import io.github.backstop.connector.authority.Authority;
 import io.github.backstop.connector.authority.AuthorityProbe;
 import io.github.backstop.connector.authority.Feature;
@@ -28,8 +29,9 @@ public final class SubscriptionFindings {
         try {
             return queues.queue().isEmpty() ? List.of() : grants(subject, connections, queues.queue());
         } catch (MQException e) {
-            return List.of(Rule.NO_ANSWER.of(subject, "its subscription's queue was not checked: "
-                    + MqFailure.of(e).text(), "run backstop doctor with the port's connection and user"));
+            Sentence why = MqFailure.named(e);
+            return List.of(Rule.NO_ANSWER.of(subject, "its subscription's queue was not checked: " + why.plain(),
+                    "run backstop doctor with the port's connection and user").because(why.quote()));
         }
     }
 

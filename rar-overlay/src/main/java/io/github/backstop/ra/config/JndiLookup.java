@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.config;
 
+import io.github.backstop.common.privacy.Sentence;
 import io.github.backstop.common.property.InvalidPropertyException;
 import io.github.backstop.common.property.PropertyDefinition;
 import io.github.backstop.connector.LinkedCauses;
@@ -24,16 +25,17 @@ public final class JndiLookup {
         try {
             found = lookUp(name);
         } catch (NamingException e) {
-            InvalidPropertyException refusal = refused(property, name, what, new Reason("the lookup failed",
-                    e.getExplanation() == null ? e.toString() : e.getExplanation()).text());
-            if (LinkedCauses.chain(e).stream().anyMatch(NameNotFoundException.class::isInstance)) {
-                refusal = new MissingObjectException(refusal);
-            }
+            Sentence expected = expected(what, Reason.withDetails("the lookup failed",
+                    Sentence.ofException(e.getExplanation() == null ? e.toString() : e.getExplanation(), e)));
+            boolean missing = LinkedCauses.chain(e).stream().anyMatch(NameNotFoundException.class::isInstance);
+            InvalidPropertyException refusal = missing ? new MissingObjectException(property.name(), name, expected)
+                    : new InvalidPropertyException(property.name(), name, expected);
             refusal.initCause(e);
             throw refusal;
         }
         if (!type.isInstance(found)) {
-            throw refused(property, name, what, found == null ? "nothing was found" : kind(found, type));
+            throw new InvalidPropertyException(property.name(), name,
+                    expected(what, Sentence.of(found == null ? "nothing was found" : kind(found, type))));
         }
         return type.cast(found);
     }
@@ -57,8 +59,7 @@ public final class JndiLookup {
         return "found a " + name + (name.equals(type.getName()) ? " of another copy of this adapter" : "");
     }
 
-    private static InvalidPropertyException refused(PropertyDefinition<String> property, String name, String what,
-                                                    String why) {
-        return new InvalidPropertyException(property.name(), name, "the global JNDI name of " + what + "; " + why);
+    private static Sentence expected(String what, Sentence why) {
+        return why.between("the global JNDI name of " + what + "; ", "");
     }
 }

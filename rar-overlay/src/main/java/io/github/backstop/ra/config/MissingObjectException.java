@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.config;
 
+import io.github.backstop.common.privacy.Sentence;
 import io.github.backstop.common.property.InvalidPropertyException;
 import io.github.backstop.platform.PayaraAdapter;
 import io.github.backstop.platform.Product;
@@ -10,18 +11,26 @@ import io.github.backstop.port.status.Reason;
 final class MissingObjectException extends InvalidPropertyException {
     private static final long serialVersionUID = 1L;
 
-    MissingObjectException(InvalidPropertyException refusal) {
-        super(refusal.property(), refusal.value(), refusal.allowed());
+    private final transient Sentence expected;
+
+    MissingObjectException(String property, String name, Sentence expected) {
+        super(property, name, expected);
+        this.expected = expected;
     }
 
     @Override
     public String getMessage() {
+        return sentence().whole();
+    }
+
+    @Override
+    public Sentence sentence() {
         String line = PayaraAdapter.nameInEar().map(MissingObjectException::inEar)
                 .or(() -> Product.server(System.getProperties())
                         .filter(any -> property().equals(AdapterProperties.LISTENER_PORT_JNDI.name()))
                         .map(MissingObjectException::ofPortObject))
                 .orElse("does not exist or is disabled; create or enable it, or correct " + property());
-        return new Reason(value() + " " + line, property() + " takes " + allowed()).text();
+        return expected.between(new Reason(value() + " " + line, property() + " takes ").text(), "");
     }
 
     private static String inEar(String adapter) {

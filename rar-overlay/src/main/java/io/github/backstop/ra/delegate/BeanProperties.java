@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.delegate;
 
+import io.github.backstop.common.privacy.Sentence;
 import io.github.backstop.common.property.InvalidPropertyException;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
@@ -46,17 +47,18 @@ final class BeanProperties {
         try {
             setter.invoke(bean, CONVERSIONS.get(setter.getParameterTypes()[0]).apply(value));
         } catch (IllegalArgumentException e) {
-            throw refused(name, setter.getParameterTypes()[0].getSimpleName() + " is expected");
+            throw refused(name, Sentence.of(setter.getParameterTypes()[0].getSimpleName() + " is expected"));
         } catch (InvocationTargetException e) {
-            throw refused(name, String.valueOf(e.getCause()));
+            throw refused(name, Sentence.ofException(e.getCause()));
         } catch (IllegalAccessException e) {
-            throw refused(name, String.valueOf(e));
+            throw refused(name, Sentence.ofException(e));
         }
     }
 
     // without the value: it may be a password
-    private InvalidPropertyException refused(String name, String why) {
-        return InvalidPropertyException.because(source, name, bean.getClass().getName() + " refuses its value: " + why);
+    private InvalidPropertyException refused(String name, Sentence why) {
+        return InvalidPropertyException.because(source, name,
+                why.between(bean.getClass().getName() + " refuses its value: ", ""));
     }
 
     /** As text; "null" if it has no value, or cannot be asked. */

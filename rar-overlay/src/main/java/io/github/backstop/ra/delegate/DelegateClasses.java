@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.delegate;
 
+import io.github.backstop.common.privacy.Sentence;
 import io.github.backstop.common.property.InvalidPropertyException;
 import io.github.backstop.ra.config.AdapterProperties;
 import io.github.backstop.ra.config.JndiLookup;
@@ -41,8 +42,9 @@ final class DelegateClasses {
         try {
             return type.cast(found.getConstructor().newInstance());
         } catch (ReflectiveOperationException e) {
-            throw new InvalidPropertyException(property, name, "a class that can be made without arguments; " + e
-                    + (e.getCause() == null ? "" : ": " + e.getCause()));
+            throw new InvalidPropertyException(property, name,
+                    Sentence.ofException(e + (e.getCause() == null ? "" : ": " + e.getCause()), e)
+                            .between("a class that can be made without arguments; ", ""));
         }
     }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.delegate;
 
+import io.github.backstop.common.privacy.Sentence;
 import io.github.backstop.common.property.InvalidPropertyException;
 import io.github.backstop.common.property.PropertyDefinition;
 import io.github.backstop.connector.ConnectionProperties;
@@ -368,8 +369,9 @@ public final class DelegateSource {
         } catch (UnsupportedOperationException e) {
             // it may: Connectors 2.1, 5.3.3
         } catch (jakarta.resource.spi.InvalidPropertyException e) {
-            throw InvalidPropertyException.because(SOURCE, String.join(", ", names()), "refused by "
-                    + spec.getClass().getName() + ": " + e.getMessage());
+            throw InvalidPropertyException.because(SOURCE, String.join(", ", names()),
+                    Sentence.ofException(e.getMessage(), e)
+                            .between("refused by " + spec.getClass().getName() + ": ", ""));
         }
     }
 

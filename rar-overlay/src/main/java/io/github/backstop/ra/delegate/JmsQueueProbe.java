@@ -47,7 +47,7 @@ public final class JmsQueueProbe implements QueueProbe {
             return RequeueFactory.findIfThereIsOne(source.settings()).isEmpty() || source.isOnTopic()
                     || source.movesWhileBrowsing() ? Optional.empty() : Optional.of(places.of(MessagePlace.INPUT));
         } catch (JMSException e) {
-            throw new MessageRefusedException("the provider refused: " + e.getMessage());
+            throw MessageRefusedException.byProvider(e);
         }
     }
 }

@@ -23,7 +23,7 @@ record OutsideView(DetachedCalls calls) {
                 return ContextLoader.<Boolean, JMSException>callAs(factory.type(), () ->
                         takeAway(factory, place, copy));
             } catch (JMSException e) {
-                throw new MessageRefusedException("the provider refused: " + e.getMessage());
+                throw MessageRefusedException.byProvider(e);
             }
         });
         if (visible) {

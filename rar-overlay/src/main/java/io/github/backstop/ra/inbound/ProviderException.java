@@ -23,7 +23,7 @@ public final class ProviderException extends Exception implements ConnectProblem
     private static final Fault IN_USE = new Fault("another consumer has the subscription, and this port tries to take "
             + "it over", "if both need every publication, give each its own clientId");
 
-    private final String detail;
+    private final transient Sentence detail;
     private final Throwable original;
     private final transient Fault fault;
     private final transient Sentence sentence;
@@ -43,7 +43,7 @@ public final class ProviderException extends Exception implements ConnectProblem
     private ProviderException(Sentence line, Throwable thrown, Fault fault) {
         super(line.whole()); // no cause: its text is in the line, and its page-long messages are for nobody
         sentence = line;
-        detail = MqFailure.explain(thrown);
+        detail = MqFailure.advised(thrown);
         original = thrown;
         this.fault = fault;
     }
@@ -114,7 +114,7 @@ public final class ProviderException extends Exception implements ConnectProblem
     }
 
     /** The client's words without their subject. */
-    public String detail() {
+    public Sentence detail() {
         return detail;
     }
 

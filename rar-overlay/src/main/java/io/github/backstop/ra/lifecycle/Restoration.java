@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.lifecycle;
 
+import io.github.backstop.common.privacy.Sentence;
+import io.github.backstop.common.property.InvalidPropertyException;
 import io.github.backstop.platform.PayaraEvents;
 import io.github.backstop.ra.support.AdapterMessage;
 import io.github.backstop.ra.support.OwnThreads;
@@ -95,7 +97,8 @@ final class Restoration {
             AdapterMessage.RESTORED.log(endpoint.port());
         } catch (ResourceException | RuntimeException e) {
             AdapterMessage.NOT_RESTORED.log(endpoint.port(), e.getMessage(), endpoint.remedy());
-            LeftEndpoints.waits(endpoint, LEFT + "; the port could not be put back: " + e.getMessage());
+            Sentence why = e instanceof InvalidPropertyException refused ? refused.sentence() : Sentence.ofException(e);
+            LeftEndpoints.waits(endpoint, LEFT + "; the port could not be put back: " + why.plain());
         }
     }
 

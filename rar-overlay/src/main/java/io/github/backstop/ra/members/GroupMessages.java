@@ -84,7 +84,7 @@ final class GroupMessages implements QueuedMessages {
         try {
             roster.survey().forEach(member -> answers.put(member, question.apply(messages.apply(member))));
         } catch (JMSException e) {
-            throw new MessageRefusedException(MqFailure.of(e).text() + " on " + roster.connections());
+            throw new MessageRefusedException(MqFailure.named(e).plain() + " on " + roster.connections());
         }
         return answers;
     }

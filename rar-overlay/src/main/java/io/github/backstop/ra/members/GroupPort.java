@@ -2,6 +2,7 @@
 package io.github.backstop.ra.members;
 
 import io.github.backstop.port.config.PortSettings;
+import io.github.backstop.port.message.MessageRefusedException;
 import io.github.backstop.port.message.QueuedMessages;
 import io.github.backstop.ra.access.MqMessages;
 import io.github.backstop.ra.config.ActivationConfig;
@@ -50,13 +51,13 @@ public final class GroupPort {
     /**
      * Returns the members that answer now. The port's problem names the others.
      *
-     * @throws IllegalStateException if none does
+     * @throws MessageRefusedException if none does
      */
     public List<Member> answeringMembers() {
         try {
             return roster.survey();
         } catch (JMSException e) {
-            throw new IllegalStateException(MqFailure.of(e).text() + " on " + roster.connections());
+            throw new MessageRefusedException(MqFailure.named(e).between("", " on " + roster.connections()));
         }
     }
 

@@ -32,10 +32,12 @@ enum MemberMessage {
     }
 
     /** Returns the line without id and port. */
-    String log(String port, Object... facts) {
-        String text = SafeText.line(String.format(Locale.ROOT, pattern, facts));
+    String text(Object... facts) {
+        return SafeText.line(String.format(Locale.ROOT, pattern, facts));
+    }
+
+    void log(String port, Object... facts) {
         RepeatedWarnings.SHARED.log(LOG, id.endsWith("I") ? Level.INFO : Level.WARNING,
-                id + " port " + SafeText.line(port) + " " + text);
-        return text;
+                id + " port " + SafeText.line(port) + " " + text(facts));
     }
 }

@@ -135,7 +135,7 @@ final class Readers {
             }
             remove(reader);
             roster.failed(reader.member, cause instanceof ProviderException provider ? provider.detail()
-                    : MqFailure.of(cause).text());
+                    : MqFailure.named(cause));
             last = started && current.isEmpty();
         }
         showProblem();

@@ -2,6 +2,7 @@
 package io.github.backstop.ra.members;
 
 import com.ibm.mq.constants.CMQC;
+import io.github.backstop.common.privacy.Sentence;
 import io.github.backstop.connector.AddressStatus;
 import io.github.backstop.ra.mq.MqConnections;
 import io.github.backstop.ra.mq.MqFailure;
@@ -17,7 +18,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 import javax.management.JMException;
 import javax.management.MBeanServer;
@@ -30,14 +30,18 @@ final class Roster implements MembersMXBean {
     private final MqConnections connections;
     private final SourceQueue primaryQueue;
     private volatile Runnable listener = () -> { };
-    /** Takes the id and the text of an entry for the port's history. */
-    private volatile BiConsumer<String, String> history = (id, text) -> { };
+    private volatile History history = (id, text, detail) -> { };
 
     // guarded by this
     private final Map<String, Known> known = new LinkedHashMap<>();
     /** Why no address of an entry answers, by its addresses, where no known member explains that. */
     private Map<String, String> strangers = Map.of();
     private Known primary;
+
+    /** Takes an entry for the port's history. */
+    private interface History {
+        void accept(String id, String text, String detail);
+    }
 
     private static final class Known {
         final Member member;
@@ -106,7 +110,7 @@ final class Roster implements MembersMXBean {
             found = connections.survey();
         } catch (JMSException e) {
             synchronized (this) {
-                known.values().forEach(one -> noAnswer(one, MqFailure.explain(e)));
+                known.values().forEach(one -> noAnswer(one, MqFailure.advised(e)));
             }
             throw e;
         }
@@ -149,18 +153,23 @@ final class Roster implements MembersMXBean {
         }
     }
 
-    private void noAnswer(Known one, String why) {
-        String reason = why.isEmpty() ? "another queue manager answers at its address" : why;
+    private void noAnswer(Known one, Sentence why) {
+        Sentence reason = why.plain().isEmpty() ? Sentence.of("another queue manager answers at its address") : why;
         if (one.readers == 0) {
             unavailable(one, reason, true);
         } else if (one.unanswered.isEmpty()) {
             announce(MemberMessage.NO_ANSWER, one.label(), reason);
         }
-        one.unanswered = reason;
+        one.unanswered = reason.plain();
     }
 
-    private void announce(MemberMessage message, Object... facts) {
-        history.accept(message.id(), message.log(port, facts));
+    private void announce(MemberMessage message, String member) {
+        announce(message, member, Sentence.of(""));
+    }
+
+    private void announce(MemberMessage message, String member, Sentence why) {
+        message.log(port, member, why.whole());
+        history.accept(message.id(), message.text(member, why.plain()), why.quote());
     }
 
     private Member enrol(AddressStatus status) {
@@ -177,7 +186,7 @@ final class Roster implements MembersMXBean {
             if (entry.stream().noneMatch(status -> isStandby(status)
                     || known.values().stream().anyMatch(one -> one.addresses.contains(status.address())))) {
                 String addresses = entry.stream().map(AddressStatus::address).collect(Collectors.joining(", "));
-                now.put(addresses, describe(entry));
+                now.put(addresses, describe(entry).plain());
                 if (!strangers.containsKey(addresses)) {
                     announce(MemberMessage.UNAVAILABLE, "at " + addresses, describe(entry));
                 }
@@ -190,9 +199,9 @@ final class Roster implements MembersMXBean {
         return status.failure().filter(e -> MqFailure.of(e).reason() == CMQC.MQRC_STANDBY_Q_MGR).isPresent();
     }
 
-    private static String describe(List<AddressStatus> failed) {
-        return failed.stream().flatMap(status -> status.failure().stream()).map(MqFailure::explain)
-                .findFirst().orElse("");
+    private static Sentence describe(List<AddressStatus> failed) {
+        return failed.stream().flatMap(status -> status.failure().stream()).map(MqFailure::advised)
+                .findFirst().orElse(Sentence.of(""));
     }
 
     /** The primary member changes only when it is gone, or unavailable while another is not. */
@@ -226,16 +235,16 @@ final class Roster implements MembersMXBean {
         find(member).readers--;
     }
 
-    synchronized void failed(Member member, String problem) {
+    synchronized void failed(Member member, Sentence problem) {
         unavailable(find(member), problem, false);
         choosePrimary();
     }
 
-    private void unavailable(Known one, String problem, boolean unreachable) {
+    private void unavailable(Known one, Sentence problem, boolean unreachable) {
         if (one.problem.isEmpty()) {
             announce(MemberMessage.UNAVAILABLE, one.label(), problem);
         }
-        one.problem = problem;
+        one.problem = problem.plain();
         one.unreachable = unreachable;
         one.announced = false;
     }

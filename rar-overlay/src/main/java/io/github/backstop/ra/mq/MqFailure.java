@@ -90,7 +90,27 @@ public record MqFailure(Kind kind, int reason, String text) {
 
     /** Returns the text, and for a refused login what to check: the client's own words do not mention a password. */
     public static String explain(Throwable thrown) {
-        return of(thrown).text + loginAdvice(thrown);
+        return advised(thrown).whole();
+    }
+
+    /** As {@link #named}, and for a refused login what to check. */
+    public static Sentence advised(Throwable thrown) {
+        return named(thrown).between("", loginAdvice(thrown));
+    }
+
+    /** As {@link #sentence}, for a failed inquiry: where there is a reason code, class and frame would add nothing. */
+    public static Sentence named(Throwable thrown) {
+        int reason = of(thrown).reason;
+        if (reason == 0) {
+            return sentence(thrown);
+        }
+        String words = words(thrown, reason);
+        String plain = LinkedCauses.chain(thrown).stream().filter(ConnectFailure.class::isInstance).findFirst()
+                .map(own -> ((ConnectFailure) own).sentence().plain() + " (" + describe(reason) + ")")
+                .orElse(describe(reason));
+        return (words.equals(plain) ? Sentence.of(plain)
+                : Sentence.ofFailure(words, thrown.getClass().getName() + ": " + words, plain))
+                .between("", remedy(reason));
     }
 
     /** As {@link #explain}, with the client's words in a field of their own. */

@@ -59,7 +59,7 @@ final class PutBackQueues implements PutBackWorker.Connection {
             } else {
                 MoverMessage.NOT_PUT_BACK.log(port, "a message", source, failure.text());
             }
-            throw new Unreachable(failure.text(), e);
+            throw new Unreachable(MqFailure.named(e).plain(), e);
         }
     }
 
@@ -87,7 +87,7 @@ final class PutBackQueues implements PutBackWorker.Connection {
         try {
             return call.run();
         } catch (MQException e) {
-            throw new Unreachable(MqFailure.of(e).text(), e);
+            throw new Unreachable(MqFailure.named(e).plain(), e);
         }
     }
 

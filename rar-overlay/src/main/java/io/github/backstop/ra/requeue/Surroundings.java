@@ -5,6 +5,7 @@ import com.ibm.mq.MQException;
 import com.ibm.mq.MQQueue;
 import com.ibm.mq.MQQueueManager;
 import com.ibm.mq.constants.CMQC;
+import io.github.backstop.common.privacy.Sentence;
 import io.github.backstop.common.property.PropertyDefinition;
 import io.github.backstop.port.config.PortSettings;
 import io.github.backstop.port.explain.SituationProperties;
@@ -47,7 +48,7 @@ public final class Surroundings {
 
     /** @param failure is told why the result is incomplete */
     public static Map<String, String> of(MqConnections connections, SourceQueue queue, PortSettings settings,
-                                         Consumer<String> failure) {
+                                         Consumer<Sentence> failure) {
         return ContextLoader.callAsAdapter(() -> {
             Map<String, String> known = new LinkedHashMap<>();
             try {
@@ -60,7 +61,7 @@ public final class Surroundings {
                     manager.disconnect();
                 }
             } catch (MQException e) {
-                failure.accept(ConnectAdvice.introduction(e) + MqFailure.of(e).text());
+                failure.accept(MqFailure.named(e).between(ConnectAdvice.introduction(e), ""));
             }
             return known;
         });

@@ -196,9 +196,9 @@ public final class MqQueueProbe implements QueueProbe {
             try {
                 return ContextLoader.<T, MQException>callAsAdapter(call::call);
             } catch (MQException e) {
-                MessageRefusedException refused = new MessageRefusedException(subject + ": "
-                        + ConnectAdvice.introduction(e) + "completion code "
-                        + e.getCompCode() + ", " + MqFailure.of(e).text() + " on " + connections + advice(e));
+                MessageRefusedException refused = new MessageRefusedException(MqFailure.named(e).between(
+                        subject + ": " + ConnectAdvice.introduction(e) + "completion code " + e.getCompCode() + ", ",
+                        " on " + connections + advice(e)));
                 if (e.getReason() == CMQC.MQRC_NOT_AUTHORIZED) {
                     poll.denied(request, refused);
                 }

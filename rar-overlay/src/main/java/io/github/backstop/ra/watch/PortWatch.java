@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.watch;
 
+import io.github.backstop.common.privacy.Sentence;
+import io.github.backstop.port.failure.FailureCause;
 import io.github.backstop.port.message.MessagePlace;
 import io.github.backstop.port.message.MessageRefusedException;
 import io.github.backstop.port.message.QueueDepth;
@@ -22,7 +24,7 @@ public final class PortWatch implements WatchedQueues {
     private final QueueProbe probe;
     private volatile Optional<QueueDepthWatch> watch = Optional.empty();
     private volatile List<QueueSample> samples = List.of();
-    private volatile Set<String> problems = Set.of();
+    private volatile Set<Sentence> problems = Set.of();
     private volatile String advice = "";
     // guarded by the shared watch
     boolean askedFor;
@@ -51,8 +53,8 @@ public final class PortWatch implements WatchedQueues {
 
     @Override
     public String unknownDepths() {
-        return Stream.concat(Stream.of(probe.leftOut()), problems.stream()).filter(reason -> !reason.isEmpty())
-                .collect(Collectors.joining("; "));
+        return Stream.concat(Stream.of(probe.leftOut()), problems.stream().map(Sentence::plain))
+                .filter(reason -> !reason.isEmpty()).collect(Collectors.joining("; "));
     }
 
     String name() {
@@ -67,7 +69,7 @@ public final class PortWatch implements WatchedQueues {
     /** A queue that cannot be read hides no other queue, of this port or of another. */
     List<QueueSample> poll(QueuePoll poll) {
         List<QueueSample> found = new ArrayList<>();
-        Set<String> failures = new LinkedHashSet<>();
+        Set<Sentence> failures = new LinkedHashSet<>();
         String missing = "";
         for (MessagePlace place : MessagePlace.values()) {
             try {
@@ -75,7 +77,8 @@ public final class PortWatch implements WatchedQueues {
             } catch (MissingQueueException e) {
                 missing = e.getMessage();
             } catch (RuntimeException e) {
-                failures.add(e instanceof MessageRefusedException ? e.getMessage() : e.toString());
+                failures.add(e instanceof MessageRefusedException refused ? refused.sentence()
+                        : FailureCause.quoting(e.toString(), e));
             }
         }
         samples = List.copyOf(found);
@@ -85,7 +88,7 @@ public final class PortWatch implements WatchedQueues {
     }
 
     /** Returns why queues could not be read at its last poll. */
-    Set<String> problems() {
+    Set<Sentence> problems() {
         return problems;
     }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.watch;
 
+import io.github.backstop.common.privacy.Sentence;
 import io.github.backstop.port.message.QueueSample;
 import io.github.backstop.ra.config.QueueWatchSettings;
 import io.github.backstop.ra.support.AdapterMessage;
@@ -150,7 +151,7 @@ final class QueueDepthWatch {
     }
 
     private void poll() {
-        Set<String> reported = ports.stream().flatMap(port -> port.problems().stream())
+        Set<Sentence> reported = ports.stream().flatMap(port -> port.problems().stream())
                 .collect(Collectors.toCollection(HashSet::new));
         List<PortWatch> unread = new ArrayList<>(ports);
         List<QueueSample> found = new ArrayList<>();
@@ -160,7 +161,7 @@ final class QueueDepthWatch {
                 PortWatch port = due.get();
                 List<QueueSample> samples = port.poll(poll);
                 port.problems().stream().filter(reported::add)
-                        .forEach(problem -> AdapterMessage.QUEUES_NOT_WATCHED.log(port.name(), problem));
+                        .forEach(problem -> AdapterMessage.QUEUES_NOT_WATCHED.log(port.name(), problem.whole()));
                 samples.forEach(sample -> warnings.check(port.name(), sample, settings));
                 found.addAll(samples);
             }

@@ -92,10 +92,11 @@ class ConnectionAdviceTest {
             site.queueManager().faults().fail(Verb.MQOPEN, "Q1", CMQC.MQRC_NOT_AUTHORIZED);
             refuseLogins();
 
-            assertThat(new ProviderException("Q1", settings, catchThrowable(connection::createSession)).detail())
+            assertThat(new ProviderException("Q1", settings, catchThrowable(connection::createSession)).detail()
+                    .whole())
                     .contains(LOGIN).contains("the queue manager refused the login");
             assertThat(new ProviderException("Q1", settings, catchThrowable(() ->
-                    session.createConsumer(session.createQueue("Q1")))).detail())
+                    session.createConsumer(session.createQueue("Q1")))).detail().whole())
                     .contains("2035").doesNotContain("login");
         }
     }

@@ -134,7 +134,13 @@ class ReadAllMembersTest {
         ListenerPortMXBean port = start(spec -> spec.setRecoveryRetries("0"));
         String since = port.getStateSince();
         awaitMembers(" UNAVAILABLE", "QM2 READING");
-        assertThat(port.getProblem()).contains("127.0.0.1(" + group.member(1).port() + ") is not read");
+        assertThat(port.getProblem()).contains("127.0.0.1(" + group.member(1).port() + ") is not read",
+                "MQRC_CHANNEL_NOT_AVAILABLE").doesNotContain("AMQ9558");
+        assertThat(port.getHistory()).filteredOn(entry -> entry.getId().equals("BSTP2011W")).singleElement()
+                .satisfies(entry -> {
+                    assertThat(entry.getText()).doesNotContain("AMQ9558");
+                    assertThat(entry.getDetail()).contains("AMQ9558");
+                });
 
         group.up(1);
         group.send(1, "first");

@@ -44,6 +44,17 @@ public final class Sentence {
         return new Sentence(outline, words, quote, outline);
     }
 
+    /** The plain form has the exception's class in place of these words of it. */
+    public static Sentence ofException(String words, Throwable thrown) {
+        String name = thrown.getClass().getName();
+        String said = String.valueOf(words);
+        return ofFailure(said, said.startsWith(name) ? said : name + ": " + said, name);
+    }
+
+    public static Sentence ofException(Throwable thrown) {
+        return ofException(String.valueOf(thrown), thrown);
+    }
+
     /**
      * For a sentence that comes as one string, as from a state file or another server. Every quote follows a colon, so
      * only what is before the first is taken for Backstop's own words.

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.common.property;
 
+import io.github.backstop.common.privacy.Sentence;
 import java.util.regex.Pattern;
 
 /**
@@ -18,15 +19,23 @@ public class InvalidPropertyException extends IllegalArgumentException {
     private final String value;
     private final String allowed;
     private final boolean needsRestart;
+    private final transient Sentence sentence;
 
     /** @param allowed the valid values, to be read after "expected" */
     public InvalidPropertyException(String property, String value, String allowed) {
-        this(property, value, allowed, verdict(property, value, "is invalid; expected " + allowed), false);
+        this(property, value, Sentence.of(allowed));
     }
 
-    private InvalidPropertyException(String property, String value, String allowed, String message,
+    /** @hidden For a refusal that quotes another exception. */
+    public InvalidPropertyException(String property, String value, Sentence allowed) {
+        this(property, value, allowed.whole(), allowed.between(verdict(property, value, "is invalid; expected "), ""),
+                false);
+    }
+
+    private InvalidPropertyException(String property, String value, String allowed, Sentence message,
                                      boolean needsRestart) {
-        super(message);
+        super(message.whole());
+        sentence = message;
         this.property = property;
         this.value = masked(value);
         this.allowed = allowed;
@@ -43,20 +52,30 @@ public class InvalidPropertyException extends IllegalArgumentException {
 
     /** Refuses a value for a reason that is a clause of its own, such as "it requires userName". */
     public static InvalidPropertyException because(String property, String value, String reason) {
-        return new InvalidPropertyException(property, value, reason, verdict(property, value, "is invalid; " + reason),
-                false);
+        return because(property, value, Sentence.of(reason));
+    }
+
+    /** @hidden For a reason that quotes another exception. */
+    public static InvalidPropertyException because(String property, String value, Sentence reason) {
+        return new InvalidPropertyException(property, value, reason.whole(),
+                reason.between(verdict(property, value, "is invalid; "), ""), false);
     }
 
     /** Refuses a valid value for now, because it is read only when the application starts. */
     public static InvalidPropertyException untilRestart(String property, String value) {
         String remedy = "restart the application to apply it";
-        return new InvalidPropertyException(property, value, remedy, verdict(property, value, "is saved; " + remedy),
-                true);
+        return new InvalidPropertyException(property, value, remedy,
+                Sentence.of(verdict(property, value, "is saved; " + remedy)), true);
     }
 
     /** @hidden Refuses a start for the server's set-up, although the property's value is valid. */
     public static InvalidPropertyException onThisServer(String property, String value, String message) {
-        return new InvalidPropertyException(property, value, message, message, false);
+        return new InvalidPropertyException(property, value, message, Sentence.of(message), false);
+    }
+
+    /** @hidden Returns the message, with the text of any other exception in a field of its own. */
+    public Sentence sentence() {
+        return sentence.between("", ""); // a copy, as an erasure changes it
     }
 
     public boolean needsRestart() {

@@ -192,7 +192,7 @@ public final class ManagedDeadLetters implements DeadLetterQueueMXBean {
         try {
             RedriveMessage.ENDS.log(port, queue, begun.run().text(false));
         } catch (MQException e) {
-            RedriveMessage.FAILED.log(port, queue, Reasons.explain(e),
+            RedriveMessage.FAILED.log(port, queue, Reasons.plain(e),
                     begun.progress().text(false));
         } finally {
             disconnect(manager);
@@ -406,7 +406,7 @@ public final class ManagedDeadLetters implements DeadLetterQueueMXBean {
     }
 
     private static IllegalStateException refused(MQException e) {
-        return new IllegalStateException("completion code " + e.getCompCode() + ", " + Reasons.explain(e));
+        return new IllegalStateException("completion code " + e.getCompCode() + ", " + Reasons.plain(e));
     }
 
     private static void disconnect(MQQueueManager manager) {

@@ -37,7 +37,7 @@ public final class RecoveryFindings {
 
     private List<Finding> find(List<JdbcPool> pools) {
         RecoveryWait.all(jmx).forEach(awaited -> found.add(Rule.RECOVERY_WAITS.of(awaited.name(),
-                awaited.summary() + ": " + awaited.reason(), awaited.remedy())));
+                awaited.summary(), awaited.remedy()).because("the last attempt: " + awaited.reason())));
         try {
             // all at once, so that silent databases share one time limit
             for (JdbcPool pool : pools) {
@@ -50,7 +50,8 @@ public final class RecoveryFindings {
             overdue(DATA_SOURCES, "PendingBranches");
             overdue(DATA_SOURCES, "UnclaimedDecisions");
         } catch (JMException e) {
-            found.add(Rule.NO_ANSWER.of(ServerFindings.SERVER, "its recovery was not checked: " + e, "check again"));
+            found.add(Rule.NO_ANSWER.of(ServerFindings.SERVER, "its recovery was not checked", "check again")
+                    .because(e.toString()));
         }
         return found;
     }
@@ -60,19 +61,21 @@ public final class RecoveryFindings {
         Optional<CompositeData> scan = ask("awaitScan", pool.database());
         String reason = scan.map(answer -> text(answer, "reason"))
                 .orElse("it has not connected yet");
+        String cause = "the last attempt: " + reason;
         return switch (scan.map(answer -> text(answer, "status")).orElse("")) {
             case "WORKS" -> Optional.empty();
             case "REFUSED" -> Optional.of(Rule.RECOVERY_SCAN_REFUSED.of(subject, "the database refuses to list its "
-                    + "prepared branches, so recovery after a crash cannot finish: " + reason, "give the user the "
+                    + "prepared branches, so recovery after a crash cannot finish", "give the user the "
                     + "recovery grants of libraries/jdbc/README.md, such as MySQL's XA_RECOVER_ADMIN, and check again "
-                    + "after a minute"));
+                    + "after a minute").because(cause));
             case "LOGIN_REFUSED" -> Optional.of(Rule.DATABASE_LOGIN_REFUSED.of(subject, "deliveries and recovery "
-                    + "may get no new connection, because " + reason, "correct the data source or the database's "
-                    + "account; then let the pool open a connection, as a ping does, and check again"));
+                    + "may get no new connection, because its last login failed", "correct the data source or the "
+                    + "database's account; then let the pool open a connection, as a ping does, and check again")
+                    .because(reason));
             case "DOWN" -> {
                 down.add(pool.database().name());
                 yield Optional.of(Rule.DATABASE_DOWN.of(subject, "its database does not answer, so its recovery was "
-                        + "not tried: " + reason, "check again a minute after the database is back"));
+                        + "not tried", "check again a minute after the database is back").because(cause));
             }
             default -> Optional.of(Finding.unchecked(subject, "whether recovery may list its prepared branches, "
                     + "because " + reason, "let the pool open a connection, as a ping does, and check again"));
@@ -104,8 +107,9 @@ public final class RecoveryFindings {
                     first.putIfAbsent(holder, Rule.BRANCH_OVERDUE.of(holder.isEmpty() ? ServerFindings.SERVER : holder,
                             "transaction branch " + text(branch, "xid") + ", with the outcome "
                                     + text(branch, "outcome") + ", has been pending for more than a minute, and may "
-                                    + "hold locks: " + text(branch, "lastFailure"),
-                            "remove that cause; /backstop/health lists all pending branches"));
+                                    + "hold locks",
+                            "remove that cause; /backstop/health lists all pending branches")
+                            .because("the last attempt: " + text(branch, "lastFailure")));
                 }
             }
         }

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.port.status;
 
+import io.github.backstop.common.privacy.Sentence;
+
 /**
  * Why a port does not run. It travels as one string, through JMX and the fleet's tables, and pages take it apart again.
  *
@@ -13,6 +15,10 @@ public record Reason(String line, String details) {
     public static Reason parse(String text) {
         String[] parts = text.split(SEPARATOR, 2);
         return new Reason(parts[0], parts.length == 2 ? parts[1] : "");
+    }
+
+    public static Sentence withDetails(String line, Sentence details) {
+        return details.between(line + SEPARATOR, "");
     }
 
     public String text() {

@@ -70,7 +70,7 @@ public final class StateFile implements StateMemory {
         try {
             return read();
         } catch (IOException e) {
-            log.write(PortMessage.STATE_NOT_READ, port, file, e.getMessage());
+            log.write(PortMessage.STATE_NOT_READ, port, file, StateMemory.explain(e));
             return Optional.empty();
         }
     }
@@ -86,7 +86,7 @@ public final class StateFile implements StateMemory {
             }
             return Optional.empty();
         }
-        long size = Files.size(file);
+        long size = size();
         if (size == 0 || size > LARGEST_MIB << 20) {
             throw new IOException("the file is " + (size == 0 ? "empty" : "larger than " + LARGEST_MIB + " MiB"));
         }
@@ -103,8 +103,21 @@ public final class StateFile implements StateMemory {
         } catch (CharacterCodingException | IllegalArgumentException | DateTimeParseException e) {
             throw new IOException("the file is damaged", e);
         } catch (IOException e) {
-            throw new IOException("the file does not open (" + e + ")", e);
+            throw doesNotOpen(e);
         }
+    }
+
+    private long size() throws IOException {
+        try {
+            return Files.size(file);
+        } catch (IOException e) {
+            throw doesNotOpen(e);
+        }
+    }
+
+    /** The message becomes a port's reason, so only the log has the cause's text. */
+    private static IOException doesNotOpen(IOException cause) {
+        return new IOException("the file does not open (" + cause.getClass().getName() + ")", cause);
     }
 
     @Override

@@ -17,6 +17,11 @@ public interface StateMemory {
         public void remember(LeftState left) { }
     };
 
+    /** Returns what the log says about a failure of {@link #read}, whose own message quotes no other exception. */
+    static String explain(IOException unreadable) {
+        return unreadable.getMessage() + (unreadable.getCause() == null ? "" : ": " + unreadable.getCause());
+    }
+
     /** Empty if nothing was kept, or it cannot be read. */
     Optional<LeftState> recall();
 
