@@ -113,15 +113,19 @@ final class ClientQueues implements AutoCloseable {
     void take(String queue, String text) {
         try (Client client = new Client(factory.createContext())) {
             JMSContext context = client.context();
-            String id = browse(queue, message -> message.getBody(String.class).equals(text)
-                    ? message.getJMSMessageID() : "").stream().filter(found -> !found.isEmpty()).findFirst()
-                    .orElseThrow(() -> new NoSuchElementException(text + " on " + queue));
             Message taken = context.createConsumer(context.createQueue("queue:///" + queue),
-                    "JMSMessageID = '" + id + "'").receive(PATIENCE_MILLIS);
+                    "JMSMessageID = '" + id(queue, text) + "'").receive(PATIENCE_MILLIS);
             if (taken == null) {
                 throw new IllegalStateException(text + " could not be got from " + queue);
             }
         }
+    }
+
+    /** Returns the JMSMessageID of the first message with this text. */
+    String id(String queue, String text) {
+        return browse(queue, message -> message.getBody(String.class).equals(text) ? message.getJMSMessageID() : "")
+                .stream().filter(found -> !found.isEmpty()).findFirst()
+                .orElseThrow(() -> new NoSuchElementException(text + " on " + queue));
     }
 
     /** What can be got, in delivery order. */

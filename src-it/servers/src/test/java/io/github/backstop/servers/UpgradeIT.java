@@ -9,6 +9,7 @@ import io.github.backstop.testing.FreePorts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -16,7 +17,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Upgrades the last release's production set-up and goes back, with the commands of docs/reference/upgrading.md. */
+/**
+ * Upgrades the last release's production set-up and goes back, with the changelog's steps and the commands of
+ * docs/reference/upgrading.md. WildFly has its journal in PostgreSQL, and the others in H2.
+ */
 @Tag("domains")
 class UpgradeIT {
 
@@ -26,6 +30,8 @@ class UpgradeIT {
 
     private static Path released;
     private Installation shop;
+    private EarlierJobs jobs;
+    private EarlierRules rules;
 
     @BeforeAll
     static void buildTheRelease() throws IOException {
@@ -36,6 +42,8 @@ class UpgradeIT {
     void install() throws Exception {
         shop = new Installation("UpgradeIT", released);
         shop.export("MQ_KEEP_ORDER", "false");
+        jobs = new EarlierJobs(shop);
+        rules = new EarlierRules(shop);
     }
 
     @AfterEach
@@ -45,11 +53,16 @@ class UpgradeIT {
 
     @Test
     void payaraMicro() throws Exception {
+        Files.writeString(shop.file("setup/micro/operator.asadmin"),
+                "create-file-user --passwordfile operator.password --groups support " + EarlierRules.VIEWER + "\n",
+                StandardOpenOption.APPEND);
         try (ProductionPayara server = new ProductionPayara(Kind.MICRO_7, shop)) {
             server.install();
-            leaveWorkUndone(server.httpPort());
+            leaveWorkUndone(server.process(), server.httpPort());
             server.stop();
 
+            giveMicroANodeId();
+            rules.convert();
             server.replaceTheFiles();
             PayaraMicro.awaitStart(server.start());
             finishTheWork(server.httpPort());
@@ -62,6 +75,13 @@ class UpgradeIT {
         }
     }
 
+    private void giveMicroANodeId() throws IOException {
+        List<String> lines = Files.readAllLines(Path.of("../../docs/reference/domains.md")).stream()
+                .filter(line -> line.matches("set .*xa-servername=.*")).toList();
+        assertThat(lines).hasSize(1);
+        Files.write(shop.file("setup/production/preboot.asadmin"), lines, StandardOpenOption.APPEND);
+    }
+
     /** Liberty reads the data source's jar in deploy itself, and does not keep it open. */
     @Test
     void liberty() throws Exception {
@@ -69,16 +89,19 @@ class UpgradeIT {
         Files.move(shop.install("liberty"), shop.file("wlp"));
         shop.change("setup/production/liberty.xml", "9080", String.valueOf(port));
         shop.change("setup/production/liberty.xml", "SampleBean", "InvoicingBean");
+        shop.change("setup/production/liberty.xml", "<basicRegistry>",
+                "<basicRegistry><user name='" + EarlierRules.VIEWER + "' password='${OPERATOR_PASSWORD}'/>");
         List<String> steps = shop.installedPage(PRODUCTION, "Open Liberty");
         try (ServerProcess server = shop.shell(String.join("\n", steps)).start()) {
             server.awaitOutput("CWWKF0011I");
-            leaveWorkUndone(port);
+            leaveWorkUndone(server, port);
         }
-        try (ServerProcess server = shop.shell(upgrade("Open Liberty")).start()) {
+        // A fresh shell leaves the server only the settings that the last release has saved.
+        try (ServerProcess server = shop.freshShell(upgrade("Open Liberty")).start()) {
             server.awaitOutput("CWWKF0011I");
             finishTheWork(port);
         }
-        try (ServerProcess server = shop.shell(goBack("Open Liberty")).start()) {
+        try (ServerProcess server = shop.freshShell(goBack("Open Liberty")).start()) {
             server.awaitOutput("CWWKF0011I");
             assertTheEarlierReleaseGoesOn(port);
         }
@@ -88,40 +111,37 @@ class UpgradeIT {
     void wildFly() throws Exception {
         int offset = WildFly.freeOffset();
         shop.installWildFly(9990 + offset);
-        shop.run(shop.installedPage("guide/first-port.md", "WildFly").get(0));
+        String addUser = shop.installedPage("guide/first-port.md", "WildFly").get(0);
+        shop.run(addUser);
+        shop.run(addUser.replace("backstop-operator", "support").replace("operator", EarlierRules.VIEWER));
         // The first command removes the first port, which this server never had.
         List<String> steps = shop.installedPage(PRODUCTION, "WildFly").stream().skip(1).toList();
         String start = "\n" + steps.get(1) + " -Djboss.socket.binding.port-offset=" + offset;
         try (ServerProcess server = shop.shell(steps.get(0) + start).start()) {
             server.awaitOutput("WFLYSRV0025");
+            shareTheJournal();
             steps.stream().skip(2).forEach(shop::run);
-            leaveWorkUndone(8080 + offset);
+            leaveWorkUndone(server, 8080 + offset);
         }
+        assertThat(shop.database().query("select action from backstop_job")).contains("DELETE", "RESEND");
         shop.run(upgrade("WildFly"));
-        try (ServerProcess server = shop.shell(start).start()) {
+        try (ServerProcess server = shop.freshShell(start).start()) {
             server.awaitOutput("WFLYSRV0025");
             finishTheWork(8080 + offset);
             shop.assertNewDataSource(List.of(server.java()));
-        }
-        String newRelease = shop.run("printenv NEW").strip();
-        shop.run(goBack("WildFly"));
-        try (ServerProcess server = shop.shell(start).start()) {
-            server.awaitOutput("WFLYSRV0025");
-            assertTheEarlierReleaseGoesOn(8080 + offset);
-            shareTheJournal();
-        }
-        shop.set("NEW", newRelease);
-        shop.run(upgrade("WildFly"));
-        try (ServerProcess server = shop.shell(start).start()) {
-            server.awaitOutput("WFLYSRV0025");
-            await().ignoreExceptions().until(() -> shop.database().query(HAS_LEFT).equals(List.of("f")));
+            assertThat(shop.database().query(HAS_LEFT)).containsExactly("f");
         }
         assertThat(shop.database().query(HAS_LEFT)).as("left the fleet in order").containsExactly("t");
+        shop.run(goBack("WildFly"));
+        try (ServerProcess server = shop.freshShell(start).start()) {
+            server.awaitOutput("WFLYSRV0025");
+            assertTheEarlierReleaseGoesOn(8080 + offset);
+        }
     }
 
-    /** Runs the manual's commands for a single WildFly. Their overlay must outlast an upgrade. */
+    /** Runs the installed manual's commands for a single WildFly. Their overlay must outlast an upgrade. */
     private void shareTheJournal() throws IOException {
-        String commands = Files.readString(Path.of("../../docs/reference/journal.md"))
+        String commands = Files.readString(shop.file("docs/reference/journal.md"))
                 .replaceFirst("(?s).*?\nWildFly[^\n]*\n+```(.*?)```.*", "$1");
         shop.site().write(commands.replace("5432/backstop", shop.database().port() + "/postgres")
                 .replace("user-name=backstop", "user-name=shop"), "journal.cli");
@@ -129,18 +149,27 @@ class UpgradeIT {
     }
 
     private String upgrade(String server) throws IOException {
+        rules.convert();
         shop.replaceTheFiles();
         return String.join("\n", shop.page(Installation.UPGRADING, server));
     }
 
-    /** Leaves two retrying messages, their failures in the journal, and an operator's stop. */
-    private void leaveWorkUndone(int port) throws Exception {
+    /** Leaves two retrying messages, their failures in the journal, two jobs, and an operator's stop. */
+    private void leaveWorkUndone(ServerProcess server, int port) throws Exception {
         ConsoleAccess console = shop.console(port);
-        shop.queues().send("ORDERS", List.of("bad 1", "before", "bad 2"));
-        await().untilAsserted(() -> assertThat(shop.queues().textsBackedOut("ORDERS", 1)).hasSize(2));
-        await().untilAsserted(() -> assertThat(console.run("history --json")).contains("check constraint"));
+        shop.set("BACKSTOP_URL", "http://127.0.0.1:" + port + "/backstop");
+        shop.queues().send("ORDERS", List.of("before"));
+        await().untilAsserted(() -> assertThat(shop.rows()).containsExactly("before"));
+        // The changelog's first steps: neither the check nor the log asks for a change.
+        await().ignoreExceptions().untilAsserted(() -> assertThat(shop.run("bin/backstop check")).contains("Passed:"));
+        assertThat(server.output()).doesNotContain("BSTP2501W", "BSTP0300W", "BSTP0301W", "BSTP5155W");
+
+        shop.queues().send("ORDERS", List.of("bad 1", EarlierJobs.RESENT, EarlierJobs.DELETED, "bad 2"));
+        await().untilAsserted(() -> assertThat(shop.queues().textsBackedOut("ORDERS", 1)).hasSize(4));
+        await().untilAsserted(() -> rules.assertTheViewerReadsTexts(port));
         assertThat(console.run("servers")).contains(VERSION);
         stopAndSend(console, "meanwhile");
+        jobs.run(console);
     }
 
     private void stopAndSend(ConsoleAccess console, String body) throws Exception {
@@ -160,12 +189,18 @@ class UpgradeIT {
         assertKeptTheStopAndTheJournal(console);
         assertThat(shop.rows()).containsExactly("before");
         assertThat(shop.queues().textsBackedOut("ORDERS", 1)).containsExactly("bad 1", "bad 2");
+        jobs.assertListedWhole(console);
+        jobs.findAndUndoTheDelete(console);
+        rules.assertTheViewerReadsNoText(port);
+        jobs.deleteAgainAndUndo(console);
+        jobs.resendTheRestoredMessage(console);
 
         shop.database().execute("alter table invoice drop constraint valid");
         console.run("start LP.ORDERS");
 
         await().until(() -> shop.queues().depth("ORDERS") == 0 && shop.database().inDoubt().isEmpty());
-        assertThat(shop.rows()).containsExactlyInAnyOrder("before", "meanwhile", "bad 1", "bad 2");
+        assertThat(shop.rows()).containsExactlyInAnyOrder("before", "meanwhile", "bad 1", "bad 2", EarlierJobs.RESENT,
+                EarlierJobs.DELETED);
         shop.proveUpgrade(port, 1);
         stopAndSend(console, "after");
     }
@@ -183,9 +218,10 @@ class UpgradeIT {
         assertThat(console.run("servers")).contains(VERSION).doesNotContain(Installation.RELEASE);
         assertThat(shop.run("bin/backstop --version")).contains(VERSION);
         assertThat(shop.rows()).doesNotContain("after");
+        jobs.assertListedAfterGoingBack(console);
 
         console.run("start LP.ORDERS");
 
-        await().untilAsserted(() -> assertThat(shop.rows()).hasSize(5).contains("after"));
+        await().untilAsserted(() -> assertThat(shop.rows()).hasSize(7).contains("after"));
     }
 }
