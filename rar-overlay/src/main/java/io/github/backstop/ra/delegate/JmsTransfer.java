@@ -56,11 +56,12 @@ final class JmsTransfer {
         }
     }
 
+    /** Viewers read why a job left a message, so it lacks the provider's words, which can quote that message. */
     private static final class PutRefusedException extends JMSException {
         private static final long serialVersionUID = 1L;
 
         PutRefusedException(String queue, Exception cause) {
-            super("queue " + queue + " did not take it: " + cause.getMessage());
+            super("queue " + queue + " did not take it: " + cause.getClass().getName() + " (see the log)");
             initCause(cause);
         }
     }
@@ -184,7 +185,8 @@ final class JmsTransfer {
         } catch (NotConnectedException | UnansweredException e) {
             throw e;
         } catch (MessageCopy.NotWholeException e) {
-            throw new MessageRefusedException(e.getMessage());
+            throw new MessageRefusedException(e.lack() + e.getCause().getClass().getName()
+                    + MessageCopy.NotWholeException.REMEDY);
         } catch (JMSException | RuntimeException e) {
             AdapterMessage.PUT_REFUSED.log(port, "message " + JmsTraits.idOf(message), to, e);
             throw new PutRefusedException(to, e);

@@ -2,16 +2,22 @@
 package io.github.backstop.providers;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.github.backstop.port.management.ListenerPortMXBean;
 import io.github.backstop.ra.server.Ports;
 import io.github.backstop.ra.server.TestBean;
 import java.util.List;
+import org.apache.activemq.artemis.api.core.ActiveMQAddressFullException;
+import org.apache.activemq.artemis.api.core.Message;
 import org.apache.activemq.artemis.api.core.QueueConfiguration;
 import org.apache.activemq.artemis.api.core.RoutingType;
 import org.apache.activemq.artemis.api.core.SimpleString;
+import org.apache.activemq.artemis.core.server.ServerSession;
+import org.apache.activemq.artemis.core.server.plugin.ActiveMQServerMessagePlugin;
 import org.apache.activemq.artemis.core.settings.impl.AddressSettings;
+import org.apache.activemq.artemis.core.transaction.Transaction;
 import org.junit.jupiter.api.Test;
 
 /** The ways in which Artemis drops a message without telling its client. */
@@ -63,6 +69,27 @@ class ArtemisLossTest extends ArtemisSite {
 
         awaitDepth(BACKOUT, 1);
         awaitDepth("DLQ.CREATES", 1);
+    }
+
+    /** Viewers read why a job left a message, and a broker's refusal can quote that message. */
+    @Test
+    void aRefusedResendLeavesTheMessageAndDoesNotRepeatTheBrokersWords() throws Exception {
+        Sample.text("order").sendTo(broker, "ORDERS");
+        ListenerPortMXBean port = deploy("ORDERS", TestBean.forgetful("ORDERS", FAILS), spec -> { });
+        await().until(() -> port.getMoved() == 1);
+        String id = port.browseMessages("BACKOUT", 1).get(0).getMessageId();
+        broker.server.registerBrokerPlugin(new ActiveMQServerMessagePlugin() {
+            @Override
+            public void beforeSend(ServerSession session, Transaction transaction, Message message, boolean direct,
+                    boolean noAutoCreateQueue) throws ActiveMQAddressFullException {
+                throw new ActiveMQAddressFullException("no room for card 4111");
+            }
+        });
+
+        assertThatThrownBy(() -> port.handleMessage("resend", "BACKOUT", id, "olga"))
+                .hasMessageContaining("queue ORDERS did not take it: jakarta.jms.")
+                .hasMessageNotContaining("card 4111");
+        assertThat(broker.depth(BACKOUT)).isOne();
     }
 
     private void limit(String queue, AddressSettings settings) {

@@ -20,8 +20,7 @@ public class MessageRefusedException extends IllegalStateException {
 
     /** For what the provider's client has thrown. */
     public static MessageRefusedException byProvider(Exception thrown) {
-        return new MessageRefusedException(Sentence.ofException(thrown.getMessage(), thrown)
-                .between("the provider refused: ", ""));
+        return new MessageRefusedException(Sentence.ofException(thrown).between("the provider refused: ", ""));
     }
 
     /** Returns the message, with the text of any other exception in a field of its own. */
