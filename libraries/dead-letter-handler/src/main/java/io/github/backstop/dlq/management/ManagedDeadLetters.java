@@ -192,8 +192,7 @@ public final class ManagedDeadLetters implements DeadLetterQueueMXBean {
         try {
             RedriveMessage.ENDS.log(port, queue, begun.run().text(false));
         } catch (MQException e) {
-            RedriveMessage.FAILED.log(port, queue, Reasons.plain(e),
-                    begun.progress().text(false));
+            RedriveMessage.FAILED.log(port, queue, Reasons.explain(e), begun.progress().text(false));
         } finally {
             disconnect(manager);
         }
