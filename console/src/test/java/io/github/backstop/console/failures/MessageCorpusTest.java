@@ -2,8 +2,10 @@
 package io.github.backstop.console.failures;
 
 import java.time.Duration;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -17,6 +19,7 @@ class MessageCorpusTest extends Incident {
     @ParameterizedTest
     @ValueSource(longs = {2, 3, 4})
     @Tag("console")
+    @Timeout(value = 20, unit = TimeUnit.MINUTES) // it computes for minutes beside three servers
     void theLongForm(long seed) throws Exception {
         operate(seed, 160, 6);
     }
