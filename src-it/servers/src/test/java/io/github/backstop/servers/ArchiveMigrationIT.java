@@ -102,7 +102,7 @@ class ArchiveMigrationIT {
         assertThat(new CommandLine(new MigrateCommand()).execute(Stream.concat(
                 Stream.of(copyJar().toString(), site.directory().resolve("out").toString()),
                 Stream.concat(archives.stream(), Stream.of(others)).map(archive -> "--ear=" + archive))
-                .toArray(String[]::new))).isZero();
+                .toArray(String[]::new))).as("two EARs cannot start on Payara").isOne();
         assertThat(output("report.txt")).contains("BSTP2400I copy.jar runs on Payara, WildFly, Liberty",
                         "BSTP2400I host.war runs on Payara, WildFly, Liberty", "targetClient and CCSID",
                         "unbound.ear runs on WildFly, Liberty", "annotated.ear runs on WildFly, Liberty",

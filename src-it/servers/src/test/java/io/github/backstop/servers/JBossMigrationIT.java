@@ -121,7 +121,7 @@ class JBossMigrationIT {
             assertAllRun(server);
             assertThat(new ConsoleAccess(wildFly.httpPort(), "operator", site.write("secret", "password"))
                     .attempt("check").out()).as("a pool without XA needs no login for recovery")
-                    .contains("node id").doesNotContain("does not recover it");
+                    .contains("0 errors and").doesNotContain("NO_RECOVERY_LOGIN", "NO_ANSWER");
         }
     }
 
