@@ -61,7 +61,8 @@ final class UnitsOfWork {
         if (loop.mode().pauses()) {
             lowest = () -> 0; // such a port puts a message back with a new count
         } else if (loop.source().destination() instanceof PortQueue) {
-            lowest = () -> threshold().orElse(0);
+            // The inquiry needs another connection, for which a port on a sound server must not wait.
+            lowest = () -> RecoveryGuard.SHARED.mayRefuse(connection) ? threshold().orElse(0) : 0;
         } else if (!loop.source().destination().isNonDurable() && RecoveryGuard.SHARED.mayRefuse(connection)) {
             // only a subscriber learns the queue's name
             PortQueue queue = ManagedQueue.subscribe(loop.source(), loop.connection());
