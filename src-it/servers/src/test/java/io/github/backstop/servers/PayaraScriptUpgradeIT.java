@@ -104,7 +104,7 @@ class PayaraScriptUpgradeIT {
                 DEFINE QLOCAL(CLAIMS) LIKE(ORDERS)
                 SET AUTHREC PROFILE('CLAIMS') OBJTYPE(QUEUE) PRINCIPAL('orders') AUTHADD(ALLMQI)""");
         return "set -a; . '" + shop.site().write("""
-                MQ_HOST=127.0.0.1
+                MQ_HOST=localhost
                 MQ_PORT=%d
                 MQ_CHANNEL=ORDERS.SVRCONN
                 MQ_QUEUE_MANAGER=QM1
