@@ -39,6 +39,8 @@ class TimeAndThreadsTest {
                 "ServerCheck", "ConnectAdvice",
                 // paced by a page's requests, and no part of a decision
                 "RecentSurroundings",
+                // only dates a record
+                "JournalRecord",
                 // what is left of a wait on a lock or in a receive
                 "Drain", "Deliveries", "PutBacks", "ConsumerHandle");
     }

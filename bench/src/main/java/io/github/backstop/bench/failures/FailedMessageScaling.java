@@ -141,6 +141,6 @@ public final class FailedMessageScaling implements Benchmark {
 
     /** The compared sizes search as many messages in a round, or the smaller would be timed while it still compiles. */
     private static int repeats(Figure figure, Probe probe, List<Probe> probes) {
-        return SEARCHES.contains(figure) && probe == probes.get(1) ? probes.get(2).size() / probe.size() : 1;
+        return SEARCHES.contains(figure) && probe.equals(probes.get(1)) ? probes.get(2).size() / probe.size() : 1;
     }
 }

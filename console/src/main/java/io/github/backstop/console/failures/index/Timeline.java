@@ -14,7 +14,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.IntFunction;
-import java.util.function.Predicate;
 import org.h2.mvstore.MVMap;
 
 /**
@@ -123,27 +122,31 @@ final class Timeline {
         return List.copyOf(best);
     }
 
+    private interface Visitor {
+        /** Returns false if the positions after this one in its bucket may be left out. */
+        boolean take(String position);
+    }
+
     /** A running search is asked for its few hits again and again, so they must not cost a walk over all keys. */
-    private void visit(IndexFilter filter, Range range, boolean reverse, Predicate<String> visitor) {
+    private void visit(IndexFilter filter, Range range, boolean reverse, Visitor visitor) {
         Optional<BitSet> few = filter.numbers().filter(wanted -> wanted.cardinality() <= keys.size() / KEYS_PER_ROW);
         if (few.isPresent()) {
             few.get().stream().mapToObj(rows).flatMap(Optional::stream)
                     .filter(row -> filter.buckets().test(Bucket.of(row))).map(this::position).flatMap(Optional::stream)
-                    .filter(range::contains).forEach(visitor::test);
+                    .filter(range::contains).forEach(visitor::take);
         } else {
             walk(filter, range, reverse, visitor);
         }
     }
 
-    /** Goes on to the next bucket when the visitor returns false. */
-    private void walk(IndexFilter filter, Range range, boolean reverse, Predicate<String> visitor) {
+    private void walk(IndexFilter filter, Range range, boolean reverse, Visitor visitor) {
         for (Bucket bucket : buckets().stream().filter(filter.buckets()).toList()) {
             String prefix = prefixes.get(bucket);
             Iterator<String> cursor = reverse ? keys.keyIteratorReverse(keys.lowerKey(prefix + range.to()))
                     : keys.keyIterator(prefix + range.from());
             for (long left = count(bucket, range); left > 0; left--) {
                 String position = cursor.next().substring(PREFIX_DIGITS);
-                if (filter.numbers().map(some -> some.get(number(position))).orElse(true) && !visitor.test(position)) {
+                if (filter.numbers().map(some -> some.get(number(position))).orElse(true) && !visitor.take(position)) {
                     break;
                 }
             }

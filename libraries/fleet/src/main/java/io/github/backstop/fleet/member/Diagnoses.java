@@ -299,6 +299,6 @@ public final class Diagnoses {
             return Reason.parse(reason.replace(details.outline(), cause)).line();
         }
         // Of a saved stop, it has only the start.
-        return Reason.parse(hasException() || reason.contains(cause) ? reason : cause).line();
+        return Reason.parse(!hasException() && cause.startsWith(reason) ? cause : reason).line();
     }
 }

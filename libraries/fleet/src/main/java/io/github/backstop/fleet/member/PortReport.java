@@ -36,8 +36,8 @@ record PortReport(String port, String application, String destination, PortCondi
 
     private static String trouble(PortView started, PortCondition condition) {
         String problem = started.problem();
-        // The cause of a stall is in the problem.
-        return started.status().cause().isEmpty() || problem.contains(condition.outline()) ? problem
+        // Without failing messages, the cause is the problem's own.
+        return started.status().cause().isEmpty() || started.failing().count() == 0 ? problem
                 : problem + (problem.isEmpty() ? "" : "; ") + "most frequent cause: " + condition.outline();
     }
 }
