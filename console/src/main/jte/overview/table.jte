@@ -43,7 +43,7 @@
         <summary><b>${Format.count(branches.size(), "transaction")} in doubt.</b>
           Backstop retries until the queue manager or database answers, unless an entry names a remedy.</summary>
         @for(PendingTransactions.Branch branch : branches)
-          <p><bdi>${branch.description()}</bdi> <code>${branch.xid()}</code></p>
+          <p><bdi>${branch.sentence().whole()}</bdi> <code>${branch.xid()}</code></p>
         @endfor
       </details>
     @endif

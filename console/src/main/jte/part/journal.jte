@@ -6,7 +6,8 @@
 @if(!status.recording())
   <p class="notice info">The journal is turned off. New causes and actions are not recorded.</p>
 @elseif(!status.problem().isEmpty())
-  <p class="notice warn"><b>The journal is unavailable.</b> Deliveries continue. <bdi>${status.problem()}</bdi></p>
+  <p class="notice warn"><b>Deliveries continue without the journal.</b> <bdi>${status.problem()}</bdi>
+    @if(!status.cause().isEmpty())<br><bdi>${status.cause()}</bdi>@endif</p>
 @endif
 @if(status.dropped() > 0)
   <p class="notice warn"><b>Journal entries dropped: ${Format.number(status.dropped())}.</b>

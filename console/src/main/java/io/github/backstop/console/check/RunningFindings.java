@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.console.check;
 
+import io.github.backstop.common.privacy.Sentence;
 import io.github.backstop.fleet.member.Diagnoses;
 import io.github.backstop.fleet.member.Diagnosis;
 import io.github.backstop.fleet.member.Fleet;
@@ -72,10 +73,11 @@ final class RunningFindings {
         }
         FleetServer.gone(view.servers()).forEach(server -> found.add(
                 finding(Rule.SERVER_GONE, FLEET, "", GoneServers.diagnosis(server), false)));
-        String journal = fleet.journalProblem();
-        if (!journal.isEmpty()) {
+        Sentence journal = fleet.journalProblem();
+        if (!journal.plain().isEmpty()) {
             found.add(Rule.JOURNAL_UNAVAILABLE.of("journal", "the causes and origins of failed messages are not "
-                    + "recorded. " + journal, "remove that cause; the journal then opens by itself"));
+                    + "recorded. " + journal.plain(), "remove that cause; the journal then opens by itself")
+                    .because(journal.quote()));
         }
         found.add(Finding.unchecked("applications", "what a bean does outside its transaction, such as a REST call, "
                 + "and whether it gives up at some JMSXDeliveryCount", "make sure that a retry may repeat the call, "

@@ -86,7 +86,7 @@ public class HealthServlet extends HttpServlet {
             checks.add(known && !data.isEmpty() ? check.add("data", data) : check);
         }
         if (known) {
-            addTransactions(checks);
+            addTransactions(checks, caller.get().operator());
             addRecovery(checks, caller.get().operator());
             fleet.ifPresent(some -> addConditions(checks, some.conditionsHere(all)));
         }
@@ -111,11 +111,11 @@ public class HealthServlet extends HttpServlet {
     }
 
     /** Always UP: replacing the server would not help, and could lose the decisions on its disk. */
-    private void addTransactions(JsonArrayBuilder checks) {
+    private void addTransactions(JsonArrayBuilder checks, boolean operator) {
         List<PendingTransactions.Branch> pending = ports.transactions().all();
         if (!pending.isEmpty()) {
             JsonObjectBuilder data = Json.createObjectBuilder();
-            pending.forEach(branch -> data.add(branch.xid(), branch.description()));
+            pending.forEach(branch -> data.add(branch.xid(), branch.sentence().shownTo(operator)));
             checks.add(Json.createObjectBuilder().add("name", "backstop-transactions").add("status", "UP")
                     .add("data", data));
         }
@@ -126,9 +126,9 @@ public class HealthServlet extends HttpServlet {
         List<AwaitedResource> awaited = ports.awaitedByRecovery();
         if (!awaited.isEmpty()) {
             JsonObjectBuilder data = Json.createObjectBuilder();
-            awaited.forEach(resource -> data.add(resource.name(), resource.description()));
+            awaited.forEach(resource -> data.add(resource.name(), resource.description().shownTo(operator)));
             checks.add(Json.createObjectBuilder().add("name", "backstop-recovery").add("status", "UP")
-                    .add("data", shownTo(operator, data.build())));
+                    .add("data", data));
         }
     }
 

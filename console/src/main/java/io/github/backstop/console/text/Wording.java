@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.console.text;
 
+import io.github.backstop.common.privacy.Quoting;
 import java.io.Serializable;
 import java.util.Locale;
 import java.util.Map;
@@ -43,7 +44,10 @@ public record Wording(String program, String command, String page) implements Se
     }
 
     /** Returns any exception's message, in the audience's terms if it has them. */
-    public static String message(RuntimeException failure, Audience audience) {
+    public static String message(RuntimeException failure, Audience audience, boolean operator) {
+        if (failure instanceof Quoting quoting) {
+            return quoting.sentence().shownTo(operator);
+        }
         return failure instanceof Refusal refusal ? refusal.wording().to(audience) : failure.getMessage();
     }
 

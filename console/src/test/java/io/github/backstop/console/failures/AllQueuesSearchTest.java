@@ -27,6 +27,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -173,6 +174,7 @@ class AllQueuesSearchTest extends Incident {
     }
 
     @Test
+    @Tag("slow")
     void aDeadLetterIsFoundInTheTrashAndOnItsInputQueueByEachEarlierId() throws Exception {
         queueManager.mqsc("ALTER QLOCAL(ORDERS) BOTHRESH(0) BOQNAME(' ')");
         sender.put("ORDERS", Sender.jms("ORDERS", "", "order"));
@@ -205,6 +207,7 @@ class AllQueuesSearchTest extends Incident {
     }
 
     @Test
+    @Tag("slow")
     void aHealthyMessageWithTheIdOfARetryingOneOnlyWaitsAndTheAdvisedMoveTakesTheHitsId() throws Exception {
         queueManager.mqsc("ALTER QLOCAL(ORDERS) BOTHRESH(0)");
         sender.put("ORDERS", Sender.withSharedId(Sender.text("ORD-1 bad")));
@@ -253,6 +256,7 @@ class AllQueuesSearchTest extends Incident {
     }
 
     @Test
+    @Tag("slow")
     void itReadsADeepQueueToItsEndUnlessTooManyMatch() throws Exception {
         stoppedPort("ORDERS");
         sender.put("ORDERS", 1200, i -> Sender.text("ORD-" + i + ";"));
@@ -267,6 +271,7 @@ class AllQueuesSearchTest extends Incident {
     }
 
     @Test
+    @Tag("slow")
     void searchesBesideAPortLeaveEveryMessageToBeDeliveredOnce() throws Exception {
         fixed = true;
         activate("ORDERS", spec -> spec.setMaximumSessions("5"));
@@ -284,6 +289,7 @@ class AllQueuesSearchTest extends Incident {
     }
 
     @Test
+    @Tag("slow")
     void aSharedTrashShowsAPortOnlyItsOwnAndKeepsAHiddenPortsBodies() throws Exception {
         System.setProperty(TRASH_QUEUE, "OTHER");
         for (String queue : List.of("ORDERS", "REFUNDS")) {
@@ -306,6 +312,7 @@ class AllQueuesSearchTest extends Incident {
 
     /** As after a delete by a server with another journal. */
     @Test
+    @Tag("slow")
     void aMessageThatNoJobKeepsBelongsToThePortOnlyOnItsOwnTrash() throws Exception {
         stoppedPort("ORDERS");
         sender.put("ORDERS.TRASH", Sender.text("ORD-1"));

@@ -110,6 +110,7 @@ class CheckTest extends Incident {
     }
 
     @Test
+    @Tag("slow")
     void aPortThatHasWorkedFailsWhileItIsPaused() throws Exception {
         fixed = true;
         ListenerPortMXBean port = productionPort(spec -> {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.ibm.mq.constants.CMQC;
+import io.github.backstop.common.privacy.Sentence;
 import io.github.backstop.console.signals.Scrapes;
 import io.github.backstop.platform.recovery.RecoveryWait;
 import io.github.backstop.port.status.Condition;
@@ -31,7 +32,8 @@ class ConditionsTest extends WatchedOrders {
             Condition.STARTING, "CONNECTION");
     private static final Map<String, String> CAUSES = Map.of("poison", "no exchange rate", "poison in order",
             "no exchange rate", "a poison stop", "no exchange rate", "an outage", "Connection refused", "no queue",
-            "2085");
+            "2085", "an unsaved start", "Is a directory");
+
     /** @param event of the one notification; empty if there is none */
     record Case(String name, Condition condition, String event, ThrowingConsumer<WatchedOrders> cause) {
         @Override
@@ -124,7 +126,7 @@ class ConditionsTest extends WatchedOrders {
         deploy("initialState=STOPPED");
         awaitCondition(Condition.STOPPED);
         try (RecoveryWait recovery = RecoveryWait.forDatabase("shop")) {
-            recovery.failed("refused", List.of());
+            recovery.failed(Sentence.of("refused"), List.of());
             assertThat(command("show", PORT)).contains("waitsFor: START,RECOVERY");
         }
     }

@@ -56,6 +56,14 @@ class EveryReasonTest extends WatchedOrders {
         return Diagnoses.of(alone, alone.worst());
     }
 
+    private Diagnosis diagnosisOfRefusedOpen(int reason) {
+        queueManager.faults().fail(Verb.MQOPEN, "ORDERS", reason);
+        port.start();
+        // The client also reports a broken connection to its listener, whose stop can outlast the start.
+        await().pollDelay(Duration.ZERO).until(() -> !port.getState().equals("STOPPING"));
+        return diagnosis();
+    }
+
     private String diagnosisOfNextFailure() {
         long delivered = port.getDelivered();
         port.start();
@@ -71,9 +79,7 @@ class EveryReasonTest extends WatchedOrders {
         Map<String, Integer> reasons = reasons();
         reasons.remove("MQRC_OBJECT_IN_USE"); // no fault: the port stands by
         reasons.forEach((name, reason) -> {
-            queueManager.faults().fail(Verb.MQOPEN, "ORDERS", reason);
-            port.start();
-            softly.assertThat(diagnosis().text()).as(port.getReason()).contains(name, " " + reason);
+            softly.assertThat(diagnosisOfRefusedOpen(reason).text()).as(port.getReason()).contains(name, " " + reason);
         });
         softly.assertAll();
     }
@@ -81,11 +87,8 @@ class EveryReasonTest extends WatchedOrders {
     @Test
     void theReasonsOfAQueueManagerThatEndsAreOneAlert() throws Exception {
         deploy("recoveryRetries=0 initialState=STOPPED");
-        assertThat(Stream.of(2161, 2162, 2202, 2203, 2009, 2059, 2538).map(reason -> {
-            queueManager.faults().fail(Verb.MQOPEN, "ORDERS", reason);
-            port.start();
-            return diagnosis().code();
-        }).distinct()).hasSize(1);
+        assertThat(Stream.of(2161, 2162, 2202, 2203, 2009, 2059, 2538)
+                .map(reason -> diagnosisOfRefusedOpen(reason).code()).distinct()).hasSize(1);
     }
 
     @Test

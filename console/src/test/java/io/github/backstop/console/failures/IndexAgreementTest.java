@@ -15,11 +15,13 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** One message can replace another anywhere on a queue, and leave its depth as it was. */
+@Tag("slow")
 class IndexAgreementTest extends Incident {
     private final List<MQMessage> present = new ArrayList<>();
 

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.github.backstop.console.pages.failure.MessagePages;
-import io.github.backstop.console.security.Caller;
 import io.github.backstop.console.testing.Http;
 import io.github.backstop.console.testing.PrivacyRules;
 import io.github.backstop.fleet.journal.HistoryQuery;
@@ -68,10 +67,6 @@ class RetryingGroupsTest extends Incident {
         await().until(() -> port.getWaitingCount() == bodies.length && port.getCommitted() == bodies.length);
     }
 
-    private String search(String text, Caller caller) {
-        return await().until(() -> MessagePages.search(console, text, caller), page -> !page.contains("data-part"));
-    }
-
     @ParameterizedTest
     @ValueSource(strings = {"mask card-numbers", "hide port LP.ORDERS"})
     void moveAllTakesOneErrorAndItsGroupIsTheSameOnTheBackoutQueue(String rule) throws Exception {
@@ -131,11 +126,19 @@ class RetryingGroupsTest extends Incident {
         rules.set("mask card-numbers");
         retrying("ORD-4711 card 4111111111111111", "ORD-4712");
 
-        assertThat(search("ord-4711", Http.OPERATOR)).contains("1 message on input", "Retrying",
+        assertThat(MessagePages.search(console, "ord-4711", Http.OPERATOR)).contains("1 message on input", "Retrying",
                 port.getWaitingMessages().get(0).getMessageId());
-        assertThat(search("ord-4711", Http.VIEWER))
+        assertThat(MessagePages.search(console, "ord-4711", Http.VIEWER))
                 .contains("No matches in what could be read", "No body was searched");
-        assertThat(search("4111111111111111", Http.OPERATOR)).contains("No messages match");
+        assertThat(MessagePages.search(console, "4111111111111111", Http.OPERATOR)).contains("No messages match");
+    }
+
+    @Test
+    void aViewersListByTextSaysWhatWasNotSearched() {
+        String list = "GET /failed-messages?text=ord-4711";
+
+        await().until(() -> console.send(list, Http.VIEWER), answer -> answer.contains("No body was searched"));
+        assertThat(console.send(list)).startsWith("200").doesNotContain("No body was searched");
     }
 
     @Test
@@ -143,7 +146,7 @@ class RetryingGroupsTest extends Incident {
         rules.set("hide port LP.ORDERS");
         retrying("ORD-4711");
 
-        assertThat(search("ORD-4711", Http.OPERATOR))
+        assertThat(MessagePages.search(console, "ORD-4711", Http.OPERATOR))
                 .contains("No matches in what could be read", "The privacy file hides LP.ORDERS");
     }
 }

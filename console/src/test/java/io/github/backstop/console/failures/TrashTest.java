@@ -28,6 +28,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -103,13 +104,15 @@ class TrashTest extends Incident {
 
     @ParameterizedTest
     @EnumSource
+    @Tag("slow")
     void withoutATrashQueueOnlyAPermanentDeletePasses(Route route) throws Exception {
         queueManager.mqsc("DELETE QLOCAL(" + TRASH + ")");
         MQMessage order = order(route);
         sender.put(route.queue, order);
 
         assertThat(delete(route, order, "")).startsWith("409")
-                .contains("2085", "DEFINE QLOCAL('" + TRASH + "')", "PASSALL", "permanently=true");
+                .contains("2085", "DEFINE QLOCAL('" + TRASH + "')", "PASSALL", "backstop doctor",
+                        "permanently=true");
         assertThat(depth(route.queue)).isOne();
 
         assertThat(delete(route, order, "&permanently=true")).startsWith("200");
@@ -133,6 +136,7 @@ class TrashTest extends Incident {
     @CsvSource({"MAXDEPTH(0), SELECTION, MQRC_Q_FULL, MAXDEPTH(n)",
         "PUT(DISABLED), SELECTION, MQRC_PUT_INHIBITED, PUT(ENABLED)",
         "MAXMSGL(1), INPUT, MQRC_MSG_TOO_BIG_FOR_Q, MAXMSGL(n)"})
+    @Tag("slow")
     void aTrashQueueThatRefusesPutsLeavesTheMessageWhereItIs(String limit, Route route, String why, String cure)
             throws Exception {
         queueManager.mqsc("ALTER QLOCAL(" + TRASH + ") " + limit);
@@ -173,6 +177,7 @@ class TrashTest extends Incident {
 
     @ParameterizedTest
     @ValueSource(strings = {"delete?", "resend?", "move?target=OTHER&"})
+    @Tag("slow")
     void aDryRunShowsWhatItsCodeConfirms(String job) throws Exception {
         MQMessage chosen = Sender.jms("ORDERS", "", "chosen");
         MQMessage other = Sender.jms("ORDERS", "", "other");
@@ -302,6 +307,7 @@ class TrashTest extends Incident {
     @ParameterizedTest
     @ValueSource(strings = {"browse", "browse&format=json", "export", "copy&target=OTHER", "move&target=OTHER",
         "delete&permanently=true"})
+    @Tag("slow")
     void queueWorkReachesOnlyWhatItsOwnJournalKeepsOnTheTrash(String verb) throws Exception {
         MQMessage ours = Sender.text("ours");
         MQMessage theirs = Sender.text("theirs");

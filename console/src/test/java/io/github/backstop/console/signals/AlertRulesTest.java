@@ -157,7 +157,7 @@ class AlertRulesTest {
         new DatabaseBranches.Aged(incident ? 400 : 1).registerIn(server);
         try (Journal journal = Journal.inDirectory(Files.createTempDirectory(directory, "journal"), server)) {
             return Scrapes.of(new Ports(server), fleet(server, journal, incident),
-                    incident ? new JournalStatus(true, false, "file", "disk full", 9, 4) : Scrapes.HEALTHY_JOURNAL);
+                    incident ? new JournalStatus(true, false, "file", "disk full", "", 9, 4) : Scrapes.HEALTHY_JOURNAL);
         }
     }
 

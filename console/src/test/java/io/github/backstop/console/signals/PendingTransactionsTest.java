@@ -60,12 +60,16 @@ class PendingTransactionsTest {
         return http.body.toString();
     }
 
+    private static Http as(String user) {
+        return Http.get("/health", null).header("Authorization",
+                "Basic " + Base64.getEncoder().encodeToString((user + ":right").getBytes(StandardCharsets.UTF_8)));
+    }
+
     @Test
-    void healthNamesTheBranchToViewersOnlyAndStaysUp() throws Exception {
-        Http viewer = Http.get("/health", null);
-        viewer.header("Authorization",
-                "Basic " + Base64.getEncoder().encodeToString("viewer:right".getBytes(StandardCharsets.UTF_8)));
-        assertThat(health(viewer)).contains("backstop-transactions",
+    void healthNamesTheBranchToViewersAndItsFailureToOperatorsAndStaysUp() throws Exception {
+        assertThat(health(as("viewer"))).contains("\"1:0b:02\":\"COMMIT pending for 120 s; database shop\"",
+                "waiting for database shop", "delete marker").doesNotContain("connection refused", "no grant");
+        assertThat(health(as("operator"))).contains("backstop-transactions",
                 "\"1:0a:01\":\"COMMIT pending for 90 s; port orders; queue manager QM1; reason 2538\"",
                 "\"1:0b:02\":\"COMMIT pending for 120 s; database shop; connection refused\"", "1:0c:02",
                 "\"backstop-recovery\",\"status\":\"UP\"", "waiting for database shop", "delete marker", "no grant");

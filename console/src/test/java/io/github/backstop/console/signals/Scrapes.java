@@ -14,7 +14,7 @@ import java.util.Base64;
 /** Metrics as a scraper gets them. */
 public final class Scrapes {
 
-    static final JournalStatus HEALTHY_JOURNAL = new JournalStatus(true, true, "file", "", 0, 0);
+    static final JournalStatus HEALTHY_JOURNAL = new JournalStatus(true, true, "file", "", "", 0, 0);
 
     private Scrapes() { }
 

@@ -12,7 +12,7 @@ public final class WaitingRecovery {
     private WaitingRecovery() { }
 
     public static ObjectName in(MBeanServer server) throws JMException {
-        RecoveryWaitMXBean wait = () -> new AwaitedResource("database shop", "no grant", "delete marker");
+        RecoveryWaitMXBean wait = () -> new AwaitedResource("database shop", "no grant", "a.Refusal", "delete marker");
         return server.registerMBean(wait, new ObjectName("io.github.backstop.recovery:type=Wait,id=a")).getObjectName();
     }
 }

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 import static org.awaitility.Awaitility.await;
 
+import io.github.backstop.common.privacy.Sentence;
 import io.github.backstop.console.failures.JobState;
 import io.github.backstop.console.failures.JobStatus;
 import io.github.backstop.console.failures.actions.StoredItems;
@@ -142,6 +143,6 @@ class ReleasedTablesTest {
 
         assertThat(calls).hasSize(1);
         assertThat(List.of(one.publicKey(), calls.get(0).replyKey())).allSatisfy(key ->
-                assertThat(Envelopes.seal(MBeanCall.refusal("too late"), key)).isNotEmpty());
+                assertThat(Envelopes.seal(MBeanCall.refusal(Sentence.of("too late")), key)).isNotEmpty());
     }
 }

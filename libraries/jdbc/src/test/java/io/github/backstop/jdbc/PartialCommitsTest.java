@@ -9,6 +9,7 @@ import static javax.transaction.xa.XAException.XA_HEURHAZ;
 import static javax.transaction.xa.XAException.XA_HEURMIX;
 import static javax.transaction.xa.XAException.XA_HEURRB;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.github.backstop.platform.recovery.DataSourceChannel;
 import io.github.backstop.platform.recovery.DataSources;
@@ -84,7 +85,9 @@ class PartialCommitsTest extends WrapperFixture {
         Branch branch = interruptCommit(XAER_RMFAIL);
         database.code = null;
         awaitLog("BSTP2811I");
-        source.getXAConnection().getXAResource().commit(branch.id(), false);
+        XAResource recovery = source.getXAConnection().getXAResource();
+        // The line is logged a moment before the branch counts as finished, and until then a server must try again.
+        await().untilAsserted(() -> assertThat(codeOf(() -> recovery.commit(branch.id(), false))).isZero());
 
         assertThat(isTakenOver(branch.id())).isTrue();
         assertThat(isTakenOver(newId())).isFalse();

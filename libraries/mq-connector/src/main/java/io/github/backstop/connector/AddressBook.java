@@ -45,7 +45,7 @@ final class AddressBook {
         return routes.stream().sorted(Comparator.comparing(this::isSilent)
                 .thenComparing(route -> !leadsTo(route, wanted))
                 .thenComparing(route -> !(route instanceof Route.Bindings))
-                .thenComparing(route -> login.lastRefusal(route.address()))
+                .thenComparingLong(route -> login.lastRefusal(route.address()))
                 .thenComparing(route -> !route.address().equals(last))).toList();
     }
 

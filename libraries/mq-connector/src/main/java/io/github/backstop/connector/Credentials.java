@@ -6,8 +6,10 @@ import static io.github.backstop.connector.ConnectionProperties.TOKEN_FILE;
 import static io.github.backstop.connector.ConnectionProperties.USER_NAME;
 
 import com.ibm.mq.constants.CMQC;
+import io.github.backstop.common.privacy.Sentence;
 import io.github.backstop.common.property.InvalidPropertyException;
 import io.github.backstop.common.property.PropertyDefinition;
+import io.github.backstop.formats.text.TextFileException;
 import io.github.backstop.formats.text.TextFormat;
 import io.github.backstop.formats.text.TextReader;
 import java.io.IOException;
@@ -101,8 +103,11 @@ record Credentials(String user, String secret) {
             throw unusable(property, file + " does not exist");
         } catch (AccessDeniedException e) {
             throw unusable(property, file + " may not be read by " + System.getProperty("user.name"));
-        } catch (IOException | InvalidPathException e) {
+        } catch (TextFileException e) {
             throw unusable(property, e.getMessage());
+        } catch (IOException | InvalidPathException e) {
+            throw new ConnectFailure(CMQC.MQRC_CSP_ERROR,
+                    Sentence.ofException(e).between(property.name() + " " + file + " cannot be read: ", ""));
         }
     }
 

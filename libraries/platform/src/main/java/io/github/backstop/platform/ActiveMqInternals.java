@@ -41,15 +41,15 @@ public final class ActiveMqInternals {
     /** Closes the connection that such a Work has opened after its consumer was stopped. */
     public static void disconnectIfStopped(Runnable work) throws ReflectiveOperationException {
         Object worker = read(work, "this$0");
-        // The worker disconnects under this lock, so a stop that is not seen here will see the connection.
-        synchronized (work) {
-            if (Boolean.FALSE.equals(read(worker, PrivateName.ACTIVEMQ_WORKER_RUNNING.member()))) {
-                Method disconnect = worker.getClass()
-                        .getDeclaredMethod(PrivateName.ACTIVEMQ_WORKER_DISCONNECT.member());
-                disconnect.setAccessible(true);
-                disconnect.invoke(worker);
+        // A stop holds this lock until its deliveries have ended. One that is not seen here will see the connection.
+        synchronized (read(worker, PrivateName.ACTIVEMQ_WORKER_STOP_LOCK.member())) {
+            if (!Boolean.FALSE.equals(read(worker, PrivateName.ACTIVEMQ_WORKER_RUNNING.member()))) {
+                return;
             }
         }
+        Method disconnect = worker.getClass().getDeclaredMethod(PrivateName.ACTIVEMQ_WORKER_DISCONNECT.member());
+        disconnect.setAccessible(true);
+        disconnect.invoke(worker);
     }
 
     public static boolean isDeadConnection(Exception failure) {

@@ -107,6 +107,7 @@ public final class PayaraCalls {
     }
 
     /** The running call, and those of its callers that have this transaction. */
+    @SuppressWarnings("ReferenceEquality") // the same object is meant
     static Stream<?> sharing(Object transaction) {
         Object running = current();
         return all().filter(call -> call == running || Members.call(FOUND.getTransaction, call) == transaction);

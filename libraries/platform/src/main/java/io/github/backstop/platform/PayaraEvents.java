@@ -32,6 +32,7 @@ public final class PayaraEvents {
     }
 
     /** Payara waits for both listeners; the second gets the application's name. Returns what removes them. */
+    @SuppressWarnings("ReferenceEquality") // the same object is meant
     public static Runnable onStop(Runnable shutdown, Consumer<String> undeployment)
             throws ReflectiveOperationException {
         Class<?> event = Class.forName("org.glassfish.api.event.EventListener$Event");
@@ -62,7 +63,9 @@ public final class PayaraEvents {
         Class<?> property = Class.forName("org.jvnet.hk2.config.types.Property");
         Method parent = Class.forName("org.jvnet.hk2.config.ConfigBeanProxy").getMethod("getParent");
         String adapter = adapterName();
-        return listen(TRANSACTIONS, "addTransactionsListener", "removeTransactionsListener",
+        Class<?> transactions = Class.forName(TRANSACTIONS);
+        Method listeners = transactions.getMethod("currentListeners");
+        Runnable removal = listen(TRANSACTIONS, "addTransactionsListener", "removeTransactionsListener",
                 "org.jvnet.hk2.config.TransactionListener", "transactionCommited", changes -> {
                     for (Object each : (List<?>) changes) {
                         PropertyChangeEvent event = (PropertyChangeEvent) each;
@@ -77,6 +80,10 @@ public final class PayaraEvents {
                         }
                     }
                 });
+        // This starts the listener's thread, which Payara would do at the first change. If that change stopped the
+        // adapter before the thread ran, its command would wait for the removed listener for ever.
+        listeners.invoke(service(transactions));
+        return removal;
     }
 
     /** Returns when Payara has applied the changes of its configuration so far, and at once on other servers. */
@@ -97,6 +104,7 @@ public final class PayaraEvents {
         }
     }
 
+    @SuppressWarnings("ReferenceEquality") // the same object is meant
     private static Runnable listen(String serviceName, String add, String remove, String listenerName, String callback,
                                    Listener listener) throws ReflectiveOperationException {
         Class<?> serviceType = Class.forName(serviceName);

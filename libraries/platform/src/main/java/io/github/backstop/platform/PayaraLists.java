@@ -57,15 +57,18 @@ public final class PayaraLists {
         }
 
         /** Unlike {@link #equals}, this also holds for two calls of one singleton. */
+        @SuppressWarnings("ReferenceEquality") // the same object is meant
         public boolean isOfSameBean(Component other) {
             return equals(other) || (isInEjb() && ejbContext == other.ejbContext);
         }
 
+        @SuppressWarnings("ReferenceEquality") // the same object is meant
         private boolean isEjbInstance() {
             return isInEjb() && identity == ejbContext;
         }
 
         @Override
+        @SuppressWarnings("ReferenceEquality") // the same object is meant
         public boolean equals(Object other) {
             return other instanceof Component component && component.identity == identity;
         }
@@ -142,6 +145,7 @@ public final class PayaraLists {
         return Optional.empty();
     }
 
+    @SuppressWarnings("ReferenceEquality") // the same object is meant
     private List<Set<Runnable>> markCallers(Object running, Object entry) {
         return PayaraCalls.all().filter(call -> call != running && componentOf(call).isEjbInstance())
                 .map(this::listOf).filter(Objects::nonNull).map(list -> markerIn(list, entry).tasks()).toList();
@@ -200,6 +204,7 @@ public final class PayaraLists {
         return PayaraCalls.sharing(transaction).map(this::componentOf).toList();
     }
 
+    @SuppressWarnings("ReferenceEquality") // the same object is meant
     private Component componentOf(Object call) {
         Object context = Members.read(contextOfCall, call);
         boolean keepsList = context != null && Members.call(keeperOfList, call) == context;

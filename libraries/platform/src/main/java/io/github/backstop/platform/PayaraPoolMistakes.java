@@ -83,7 +83,7 @@ final class PayaraPoolMistakes {
             return Optional.empty();
         } catch (ReflectiveOperationException e) {
             return Optional.of(e.getCause() instanceof SQLException refused ? "it cannot connect: "
-                    + refused.getMessage() : "its settings could not be checked: " + e);
+                    + refused.getMessage() : "its settings could not be checked: " + e.getClass().getName());
         }
     }
 

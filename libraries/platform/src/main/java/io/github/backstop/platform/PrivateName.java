@@ -103,6 +103,8 @@ public enum PrivateName {
             "org.apache.activemq.ra.ActiveMQResourceAdapter", "endpointWorkers"),
     ACTIVEMQ_WORKER_RUNNING(Product.ACTIVEMQ, SeenFrom.PROVIDER, Loss.LEFT_CONSUMER,
             "org.apache.activemq.ra.ActiveMQEndpointWorker", "running"),
+    ACTIVEMQ_WORKER_STOP_LOCK(Product.ACTIVEMQ, SeenFrom.PROVIDER, Loss.LEFT_CONSUMER,
+            "org.apache.activemq.ra.ActiveMQEndpointWorker", "shutdownMutex"),
     ACTIVEMQ_WORKER_DISCONNECT(Product.ACTIVEMQ, SeenFrom.PROVIDER, Loss.LEFT_CONSUMER,
             "org.apache.activemq.ra.ActiveMQEndpointWorker", "disconnect"),
     ACTIVEMQ_DEAD_CONNECTION(Product.ACTIVEMQ, SeenFrom.PROVIDER, Loss.DEAD_CONNECTION,

@@ -302,7 +302,7 @@ public final class Activation {
         lost.accept(cause);
     }
 
-    /** As {@link #connectionLost}, for a cause that is mended already: the port does not wait to reconnect. */
+    /** As {@link #connectionLost}, for a cause that is mended already: no wait, and none of recoveryRetries is used. */
     public void connectionOutdated(Throwable cause) {
         if (whole == this) {
             port.consumer.connectionLost(this, cause, true);

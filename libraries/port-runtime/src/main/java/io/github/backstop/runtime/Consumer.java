@@ -333,9 +333,11 @@ final class Consumer {
 
     // ---- recovery
 
-    void connectionLost(Activation activation, Throwable cause, boolean retryAtOnce) {
+    /** @param outdated whether the cause is mended already, so that it costs neither a wait nor an attempt */
+    void connectionLost(Activation activation, Throwable cause, boolean outdated) {
         ifCurrent(activation, () -> recover(guarded.notConnected(cause).between("connection lost: ", ""),
-                retryAtOnce ? Duration.ZERO : guarded.settings().recoveryInterval(), activation.wasAttempted()));
+                outdated ? Duration.ZERO : guarded.settings().recoveryInterval(),
+                !outdated && activation.wasAttempted()));
     }
 
     void died(Activation activation, StoppedBy by, Sentence reason, Fault fault) {
@@ -361,7 +363,8 @@ final class Consumer {
             return;
         }
         PortState.Recovering waiting = new PortState.Recovering(guarded.now(), attempt, reason);
-        closeUntilRetry(waiting, wait, () -> guarded.transition(waiting, Optional.empty()));
+        closeUntilRetry(waiting, wait, () -> guarded.transition(waiting, Optional.empty(),
+                why -> EventText.recovering(guarded.identity, why, attempt, guarded.settings(), wait)));
     }
 
     /** Closes the consumer for the next attempt in an outage. */

@@ -13,6 +13,7 @@ import io.github.backstop.port.state.PortState;
 import io.github.backstop.port.state.StoppedBy;
 import io.github.backstop.port.status.ConnectProblem;
 import io.github.backstop.port.status.StopWording;
+import java.time.Duration;
 
 /**
  * Chooses the message of a transition and fills in its facts.
@@ -28,15 +29,16 @@ record EventText(PortMessage message, String line) {
             return started(port, from, settings);
         } else if (to instanceof PortState.Stopping stopping) {
             return text(port, PortMessage.STOPPING, stopping.by(), reason, inFlight);
-        } else if (to instanceof PortState.Recovering recovering) {
-            return text(port, PortMessage.RECOVERING, reason, recovering.attempt(),
-                    settings.recoveryRetries() == Integer.MAX_VALUE ? "unlimited" : settings.recoveryRetries(),
-                    settings.recoveryInterval().toSeconds());
-        }
-        if (to instanceof PortState.HalfOpen) {
+        } else if (to instanceof PortState.HalfOpen) {
             return text(port, PortMessage.HALF_OPEN, port.destination(), reason);
         }
         return stopped(port, to.stoppedBy(), reason, settings, nonDurable);
+    }
+
+    static EventText recovering(PortIdentity port, String reason, int attempt, PortSettings settings, Duration wait) {
+        return text(port, PortMessage.RECOVERING, reason, attempt,
+                settings.recoveryRetries() == Integer.MAX_VALUE ? "unlimited" : settings.recoveryRetries(),
+                wait.toSeconds());
     }
 
     static EventText staysStopped(PortIdentity port, StoppedBy by, String reason) {

@@ -154,7 +154,11 @@ public final class MessageOperations {
             }
             return "message " + id + " " + done;
         } catch (MessageRefusedException refused) {
-            write(PortMessage.MESSAGE_NOT_HANDLED, id, operator, id, verb, name(operator), refused.getMessage());
+            // An erasure keeps what operators did, so only the log gets the provider's words.
+            PortMessage message = PortMessage.MESSAGE_NOT_HANDLED;
+            log.write(message, port, id, verb, name(operator), refused.getMessage());
+            history.add(clock.instant(), message,
+                    message.text(port, id, verb, name(operator), refused.sentence().plain()), id, name(operator));
             throw refused;
         }
     }

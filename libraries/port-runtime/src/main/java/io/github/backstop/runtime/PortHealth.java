@@ -153,7 +153,7 @@ public final class PortHealth {
     }
 
     private Sentence problem(List<AwaitedResource> waits) {
-        return guarded.read(() -> Stream.of(waits.stream().map(AwaitedResource::description).map(Sentence::of),
+        return guarded.read(() -> Stream.of(waits.stream().map(AwaitedResource::description),
                 obstacles(), hung().map(this::describe).map(Sentence::of),
                 Stream.of(Sentence.of(ownFault), saved.problem()),
                 Stream.of(lockedMessages.get(), waits.isEmpty() ? awaitedRecovery() : "",

@@ -114,7 +114,6 @@ final class SavedState implements PortEventListener {
         }
     }
 
-    /** A full disk is no problem for a state that it already holds. */
     /** Removes the text from a saved stop that is about this message. */
     synchronized void erase(String messageId) {
         Change before = unsaved;
@@ -131,6 +130,7 @@ final class SavedState implements PortEventListener {
         }
     }
 
+    /** A full disk is no problem for a state that it already holds. */
     private void write(LeftState left) throws IOException {
         try {
             if (memory.read().filter(left::meansTheSameAs).isPresent()) {

@@ -4,10 +4,12 @@ package io.github.backstop.runtime;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.github.backstop.common.privacy.Sentence;
 import io.github.backstop.platform.recovery.RecoveryWait;
 import io.github.backstop.port.event.HistoryEntry;
 import io.github.backstop.port.failure.FailureCause;
 import io.github.backstop.port.state.StoppedBy;
+import io.github.backstop.port.status.PortStatus;
 import io.github.backstop.port.verdict.DeliveryOutcome;
 import io.github.backstop.runtime.support.PortFixture;
 import java.nio.file.Path;
@@ -39,14 +41,16 @@ class PortHealthTest {
         PortHealth health = new PortFixture().open().port.health();
         try (RecoveryWait wait = RecoveryWait.forDatabase("shop")) {
             assertThat(health.condition()).isEqualTo("STARTED");
-            wait.failed("down", List.of(Path.of("marker")));
-            wait.failed("no\ngrant", List.of(Path.of("marker")));
+            wait.failed(Sentence.of("down"), List.of(Path.of("marker")));
+            wait.failed(Sentence.quoting("no\ngrant", "a.Refusal"), List.of(Path.of("marker")));
 
             assertThat(health.condition()).isEqualTo("PROBLEM");
             assertThat(health.problem()).containsOnlyOnce("database shop").contains("delete marker,").endsWith("grant")
                     .hasLineCount(1);
             assertThat(health.status().get("remedy")).contains("database shop", "delete marker,")
                     .doesNotContain("last attempt");
+            assertThat(health.status().get(PortStatus.PLAIN_PROBLEM)).endsWith("failed with a.Refusal");
+            assertThat(health.status()).containsEntry("outline", "a.Refusal");
             assertThat(health.status().get("fault")).isEmpty();
             assertThat(health.isStalled()).as("which would change the health verdict").isFalse();
         }

@@ -18,6 +18,7 @@ import java.util.concurrent.RejectedExecutionException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class RecoveryTest {
     private static final IOException DOWN = new IOException("2538 host not available");
@@ -113,6 +114,30 @@ class RecoveryTest {
         fixture.delegate.life(0).noPlaceForMessage("late");
 
         assertThat(fixture.states()).containsExactly(Kind.STARTED, Kind.RECOVERING, Kind.STARTED);
+    }
+
+    /** Two servers that start together can each take an exclusive queue from the other, and more than once. */
+    @ParameterizedTest
+    @ValueSource(strings = {"0", "1"})
+    void aConnectionThatIsOnlyOutdatedUsesUpNoAttempt(String retries) {
+        PortFixture fixture = new PortFixture("recoveryRetries", retries).open();
+        IOException taken = new IOException("2042 object in use");
+        fixture.delegate.duringNextActivation(() -> fixture.delegate.lastLife().connectionOutdated(taken));
+
+        fixture.delegate.lastLife().connectionOutdated(taken);
+        advance(fixture, 0);
+        advance(fixture, 0);
+
+        assertThat(fixture.states()).containsExactly(Kind.STARTED, Kind.RECOVERING, Kind.RECOVERING, Kind.STARTED);
+    }
+
+    @Test
+    void announcesNoWaitForAConnectionThatIsOnlyOutdated() {
+        PortFixture fixture = new PortFixture().open();
+
+        fixture.delegate.lastLife().connectionOutdated(DOWN);
+
+        assertThat(fixture.lastEvent().text()).contains("to connect in 0 s");
     }
 
     @Test

@@ -3,6 +3,7 @@ package io.github.backstop.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.backstop.common.privacy.Sentence;
 import io.github.backstop.platform.PayaraResync.Progress;
 import io.github.backstop.platform.recovery.AwaitedResource;
 import io.github.backstop.platform.recovery.RecoveryWait;
@@ -75,7 +76,7 @@ class RecoveryWatchTest {
     void aWaitForAKnownResourceIsNotShownTwice() {
         assertThat(shownAfter(Progress.RUNNING, 100)).containsExactly("an unknown resource");
         try (RecoveryWait wait = RecoveryWait.forDatabase("shop")) {
-            wait.failed("down", List.of(Path.of("marker")));
+            wait.failed(Sentence.of("down"), List.of(Path.of("marker")));
             assertThat(shownAfter(Progress.RUNNING, 600)).containsExactly("database shop");
         }
         assertThat(shownAfter(Progress.RUNNING, 10)).isEmpty();

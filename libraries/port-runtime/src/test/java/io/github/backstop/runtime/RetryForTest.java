@@ -8,6 +8,7 @@ import io.github.backstop.port.state.StoppedBy;
 import io.github.backstop.runtime.support.SimulatedQueue;
 import java.net.ConnectException;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -120,6 +121,7 @@ class RetryForTest extends RetryForFixture {
     }
 
     @Test
+    @Tag("slow")
     void inheritedMessagesPauseNothing() {
         SimulatedQueue queue = unordered();
         for (int i = 0; i < 250; i++) {

@@ -207,7 +207,8 @@ class InterruptedTransactionTest extends DatabaseFixture {
 
     @Test
     void whileTheDirectoryCannotBeReadOnlyRecoveryMayNotRollBack() throws Exception {
-        Path notADirectory = Files.createFile(state.resolve("postgresql"));
+        // Permissions would not stop root, and below a file nothing exists.
+        Path loop = Files.createSymbolicLink(state.resolve("postgresql"), Path.of("postgresql"));
         insert("own").prepared().rollback();
         Branch forgotten = insert("order").prepared();
         XAResource recovery = recovery();
@@ -216,7 +217,7 @@ class InterruptedTransactionTest extends DatabaseFixture {
         assertThat(database.prepared()).hasSize(1);
         assertThat(log.lines()).anyMatch(line -> line.startsWith("BSTP2817E"));
 
-        Files.delete(notADirectory);
+        Files.delete(loop);
         recovery.rollback(forgotten.id());
 
         assertThat(database.prepared()).isEmpty();

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.delegate;
 
+import io.github.backstop.common.privacy.Sentence;
 import io.github.backstop.port.message.MessageRefusedException;
 import io.github.backstop.runtime.PortWork;
 import java.time.Duration;
@@ -52,7 +53,8 @@ record DetachedCalls(PortWork work, Duration longest) {
         try {
             result = CompletableFuture.supplyAsync(() -> call.with(fate), work::execute);
         } catch (RuntimeException e) {
-            throw new MessageRefusedException("the server has no thread for it: " + e.getMessage() + "; try again");
+            throw new MessageRefusedException(Sentence.ofException(e.getMessage(), e)
+                    .between("the server has no thread for it: ", "; try again"));
         }
         return await(result, fate);
     }

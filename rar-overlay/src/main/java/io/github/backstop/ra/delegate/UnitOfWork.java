@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.delegate;
 
+import io.github.backstop.common.privacy.Sentence;
 import io.github.backstop.port.message.MessageRefusedException;
 import io.github.backstop.ra.overlay.LibertyTransactions;
 import jakarta.jms.JMSException;
@@ -67,7 +68,8 @@ final class UnitOfWork {
             transaction.setTransactionTimeout(LONGEST_SECONDS);
             transaction.begin();
         } catch (NotSupportedException | SystemException e) {
-            throw new MessageRefusedException("the server cannot begin a transaction: " + e);
+            throw new MessageRefusedException(Sentence.ofException(e).between("the server cannot begin a transaction: ",
+                    ""));
         }
         try {
             body.run();
@@ -90,10 +92,10 @@ final class UnitOfWork {
         try {
             transaction.commit();
         } catch (RollbackException e) {
-            throw new MessageRefusedException("the transaction was rolled back: " + e);
+            throw new MessageRefusedException(Sentence.ofException(e).between("the transaction was rolled back: ", ""));
         } catch (HeuristicMixedException | HeuristicRollbackException | SystemException | RuntimeException e) {
-            throw new MessageRefusedException("the server does not say that it has committed it: " + e
-                    + "; look at the queues");
+            throw new MessageRefusedException(Sentence.ofException(e)
+                    .between("the server does not say that it has committed it: ", "; look at the queues"));
         }
     }
 }

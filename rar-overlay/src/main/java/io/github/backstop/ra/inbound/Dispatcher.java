@@ -99,6 +99,7 @@ final class Dispatcher {
         }
     }
 
+    @SuppressWarnings("ReferenceEquality") // the same object is meant
     private void ended(Job job, boolean done) {
         if (done && !stalled) {
             return;

@@ -23,6 +23,7 @@ final class Signals {
     private Signals() { }
 
     /** Returns what removes the action. */
+    @SuppressWarnings("ReferenceEquality") // the same object is meant
     static Runnable before(String name, Runnable action) throws ReflectiveOperationException {
         Class<?> signalType = Class.forName("sun.misc.Signal", true, ClassLoader.getPlatformClassLoader());
         Class<?> handlerType = Class.forName("sun.misc.SignalHandler", true, ClassLoader.getPlatformClassLoader());

@@ -31,6 +31,7 @@ final class HeldMessage {
     }
 
     /** Compares by identity: the client's objects compare as maps of their properties. */
+    @SuppressWarnings("ReferenceEquality") // the same object is meant
     boolean isFor(AutoCloseable consumer) {
         return held != null && held.consumer() == consumer;
     }

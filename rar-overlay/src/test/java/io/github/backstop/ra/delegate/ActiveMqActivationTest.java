@@ -8,14 +8,18 @@ import io.github.backstop.platform.ActiveMqInternals;
 import io.github.backstop.ra.server.Ports;
 import io.github.backstop.ra.server.TestBean;
 import jakarta.resource.ResourceException;
+import java.io.IOException;
 import java.net.URI;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import org.apache.activemq.command.ConsumerInfo;
 import org.apache.activemq.ra.ActiveMQEndpointWorker;
 import org.apache.activemq.ra.ActiveMQResourceAdapter;
+import org.apache.activemq.ra.ServerSessionPoolImpl;
 import org.apache.activemq.transport.Transport;
 import org.apache.activemq.transport.TransportFactory;
+import org.apache.activemq.transport.TransportFilter;
 import org.apache.activemq.transport.tcp.TcpTransportFactory;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -100,6 +104,42 @@ class ActiveMqActivationTest extends ActiveMqFixture {
 
         await().until(() -> opened.isDone() && opened.join().isDisposed());
         awaitConsumers("late", 0);
+    }
+
+    @Test
+    void aDeliveryCommitsIfThePortStopsBeforeTheConnectingWorkHasEnded() throws Exception {
+        CompletableFuture<Void> stopping = new CompletableFuture<>();
+        CompletableFuture<Transport> opened = new CompletableFuture<>();
+        TransportFactory.registerTransportFactory("lingering", new TcpTransportFactory() {
+            @Override
+            public Transport doConnect(URI location) throws Exception {
+                opened.complete(super.doConnect(location));
+                return new TransportFilter(opened.join()) {
+                    @Override
+                    public Object request(Object command) throws IOException {
+                        Object answer = next.request(command);
+                        if (command instanceof ConsumerInfo consumer && consumer.getDestination().isQueue()) {
+                            stopping.join();
+                        }
+                        return answer;
+                    }
+                };
+            }
+        });
+        send("early", List.of("order"));
+        url = url.replace("tcp:", "lingering:");
+        activate("early");
+        await().until(() -> release.getNumberOfDependents() == 1);
+        CompletableFuture<Void> stop = CompletableFuture.runAsync(Ports.awaitState("early", "STARTED")::stop);
+        await().until(() -> isRunning(ServerSessionPoolImpl.class, "close"));
+
+        stopping.complete(null);
+        await().until(() -> opened.join().isDisposed() || blockedIn(ActiveMqInternals.class) == 1);
+        release.complete(null);
+        stop.join();
+
+        assertThat(Ports.port("early").getCommitted()).isEqualTo(1);
+        awaitConsumers("early", 0);
     }
 
     @Test

@@ -4,6 +4,7 @@ package io.github.backstop.ra.delegate;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.github.backstop.common.privacy.Quoting;
 import io.github.backstop.port.message.MessageRefusedException;
 import jakarta.jms.JMSException;
 import jakarta.transaction.RollbackException;
@@ -48,7 +49,8 @@ class UnitOfWorkTest {
     void aTransactionThatDoesNotCommitIsARefusal() {
         failing.put("commit", new RollbackException("too late"));
         assertThatThrownBy(() -> unit.run(() -> calls.add("work"))).isInstanceOf(MessageRefusedException.class)
-                .hasMessageContaining("rolled back").hasMessageContaining("too late");
+                .hasMessageContaining("rolled back").hasMessageContaining("too late")
+                .satisfies(refused -> assertThat(Quoting.sentenceOf(refused).plain()).endsWith("RollbackException"));
         failing.put("commit", new SystemException("disk full"));
         assertThatThrownBy(() -> unit.run(() -> calls.add("work"))).isInstanceOf(MessageRefusedException.class)
                 .hasMessageContaining("look at the queues");

@@ -7,7 +7,6 @@ import static org.awaitility.Awaitility.await;
 import com.ibm.mq.MQException;
 import io.github.backstop.ra.inbound.Differential.Engine;
 import jakarta.jms.Connection;
-import jakarta.jms.Session;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
@@ -54,10 +53,8 @@ class LocalConsumerDifferentialTest {
         site.put(scenario);
         AtomicInteger deliveries = new AtomicInteger();
         Connection connection = site.connections().connection();
-        Session session = connection.createSession(true, Session.SESSION_TRANSACTED);
-        try (LocalServerSession sessions = new LocalServerSession(session, deliveries::incrementAndGet);
-                connection) {
-            connection.createConnectionConsumer(session.createQueue("Q1"), null, sessions, 1);
+        try (LocalServerSession sessions = new LocalServerSession(connection, deliveries::incrementAndGet)) {
+            connection.createConnectionConsumer(sessions.getSession().createQueue("Q1"), null, sessions, 1);
             connection.start();
             await().until(() -> site.hasArrived(scenario) || isKept());
         }

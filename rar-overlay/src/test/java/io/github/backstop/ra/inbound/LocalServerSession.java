@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.inbound;
 
+import io.github.backstop.ra.mq.MqFailure;
+import jakarta.jms.Connection;
 import jakarta.jms.JMSException;
 import jakarta.jms.ServerSession;
 import jakarta.jms.ServerSessionPool;
@@ -11,13 +13,15 @@ import java.util.concurrent.Semaphore;
 
 /** A pool of one session with local transactions, all of which are rolled back. */
 final class LocalServerSession implements ServerSessionPool, ServerSession, AutoCloseable {
+    private final Connection connection;
     private final Session session;
     private final ExecutorService thread = Executors.newSingleThreadExecutor();
     private final Semaphore idle = new Semaphore(1);
 
     /** @param deliveries told of each message */
-    LocalServerSession(Session session, Runnable deliveries) throws JMSException {
-        this.session = session;
+    LocalServerSession(Connection connection, Runnable deliveries) throws JMSException {
+        this.connection = connection;
+        session = connection.createSession(true, Session.SESSION_TRANSACTED);
         session.setMessageListener(message -> {
             deliveries.run();
             try {
@@ -50,9 +54,18 @@ final class LocalServerSession implements ServerSessionPool, ServerSession, Auto
         });
     }
 
-    /** After the connection, whose close waits for the session. */
+    /** The connection comes first, because its close waits for the session. */
     @Override
-    public void close() {
-        thread.shutdown();
+    public void close() throws JMSException {
+        try {
+            connection.close();
+        } catch (JMSException e) {
+            // IBM's client can refuse its own call to suspend the consumer. The adapter expects that too.
+            if (MqFailure.of(e).reason() != MqFailure.OPERATION_NOT_ALLOWED) {
+                throw e;
+            }
+        } finally {
+            thread.shutdown();
+        }
     }
 }

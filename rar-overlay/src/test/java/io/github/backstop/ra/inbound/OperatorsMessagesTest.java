@@ -173,7 +173,7 @@ class OperatorsMessagesTest {
     void deleteTakesItAwayForGoodWhereverItIs() throws Exception {
         stoppedByPoison(QUEUES, Original.text("poison"));
 
-        assertThat(handle("delete", "")).contains("was deleted from queue Q1");
+        assertThat(handle("delete", "")).contains("was deleted from queue Q1, permanently");
         assertThat(site.bodies("Q1")).containsExactly("good");
         put(Original.text("poison"));
         handle("move", "");

@@ -203,6 +203,7 @@ class ReadAllMembersTest {
     }
 
     @Test
+    @Tag("slow")
     void anOutageMovesNoGoodMessageOnEitherMember() throws Exception {
         for (int member = 1; member <= 2; member++) {
             group.member(member).mqsc("ALTER QLOCAL(Q1) BOTHRESH(2) BOQNAME(BOQ)");

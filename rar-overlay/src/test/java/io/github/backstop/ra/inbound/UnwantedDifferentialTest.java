@@ -13,7 +13,6 @@ import io.github.backstop.ra.inbound.Differential.Way;
 import io.github.backstop.ra.server.TestBean;
 import jakarta.jms.Connection;
 import jakarta.jms.JMSException;
-import jakarta.jms.Session;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -48,7 +47,7 @@ class UnwantedDifferentialTest {
     static void start() throws Exception {
         site = new Differential();
         Connection connection = connection("6");
-        try (LocalServerSession sessions = consume(connection, new AtomicInteger()); connection) {
+        try (LocalServerSession sessions = consume(connection, new AtomicInteger())) {
             for (Scenario scenario : SCENARIOS) {
                 site.prepare(scenario, Engine.IBM, 3);
                 site.put(scenario);
@@ -87,7 +86,7 @@ class UnwantedDifferentialTest {
         site.put(SELECTED);
         AtomicInteger deliveries = new AtomicInteger();
         Connection connection = connection("unspecified");
-        try (LocalServerSession sessions = consume(connection, deliveries); connection) {
+        try (LocalServerSession sessions = consume(connection, deliveries)) {
             await().until(() -> deliveries.get() > 3);
         }
         assertThat(site.queueManager().queue("Q1").browse()).hasSize(2);
@@ -106,9 +105,8 @@ class UnwantedDifferentialTest {
     }
 
     private static LocalServerSession consume(Connection connection, AtomicInteger deliveries) throws JMSException {
-        Session session = connection.createSession(true, Session.SESSION_TRANSACTED);
-        LocalServerSession sessions = new LocalServerSession(session, deliveries::incrementAndGet);
-        connection.createConnectionConsumer(session.createQueue("Q1"), SELECTOR, sessions, 1);
+        LocalServerSession sessions = new LocalServerSession(connection, deliveries::incrementAndGet);
+        connection.createConnectionConsumer(sessions.getSession().createQueue("Q1"), SELECTOR, sessions, 1);
         connection.start();
         return sessions;
     }

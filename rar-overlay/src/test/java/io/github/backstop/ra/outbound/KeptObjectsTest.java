@@ -29,6 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Beans that keep JMS objects in fields, while the pool evicts its connections. */
 class KeptObjectsTest extends OutboundFixture {
     @Test
+    @Tag("slow")
     void aBeanSeesWhatItWouldOnIbmsFactory() {
         compare(0, 6);
     }

@@ -4,6 +4,7 @@ package io.github.backstop.providers;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.backstop.port.management.ContentFilter;
+import io.github.backstop.port.management.ListenerPortMXBean;
 import io.github.backstop.port.management.ScannedMessage;
 import jakarta.jms.Connection;
 import jakarta.jms.JMSException;
@@ -14,8 +15,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import org.apache.activemq.artemis.core.protocol.core.impl.PacketImpl;
+import org.apache.activemq.artemis.core.server.MessageReference;
+import org.apache.activemq.artemis.core.server.ServerConsumer;
+import org.apache.activemq.artemis.core.server.plugin.ActiveMQServerMessagePlugin;
 import org.apache.activemq.artemis.jms.client.ActiveMQConnectionFactory;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -65,6 +70,25 @@ class ArtemisListTest extends ArtemisSite {
 
         assertThat(search("ORDERS", "order-999;")).hasSize(1);
         assertThat(broker.browsers).hasValue(1);
+    }
+
+    /** A job reads each of its messages, in the order of the queue. */
+    @Test
+    void theLookForAMessageWithoutAnIdEndsWhereItIsFound() throws Exception {
+        send(BACKOUT, List.of(Sample.withoutId("first")));
+        fill(200, 40_000);
+        ListenerPortMXBean port = deployStopped("ORDERS", FAILS);
+        String name = port.browseMessages("BACKOUT", 1).get(0).getMessageId();
+        AtomicInteger sent = new AtomicInteger();
+        broker.server.registerBrokerPlugin(new ActiveMQServerMessagePlugin() {
+            @Override
+            public void afterDeliver(ServerConsumer consumer, MessageReference reference) {
+                sent.incrementAndGet();
+            }
+        });
+
+        assertThat(port.readMessage("BACKOUT", name, 100).getHeaders()).containsEntry(Sample.LABEL, "first");
+        assertThat(sent).as("what the client prefetches").hasValueBetween(1, 100);
     }
 
     /** Artemis's browser reports the end if the client's own thread has not yet asked for more, as on a busy host. */

@@ -18,9 +18,11 @@ import org.apache.activemq.artemis.core.server.ServerSession;
 import org.apache.activemq.artemis.core.server.plugin.ActiveMQServerMessagePlugin;
 import org.apache.activemq.artemis.core.settings.impl.AddressSettings;
 import org.apache.activemq.artemis.core.transaction.Transaction;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The ways in which Artemis drops a message without telling its client. */
+@Tag("slow")
 class ArtemisLossTest extends ArtemisSite {
     @Test
     void messagesWithOneDuplicateIdShareABackoutQueueAndAreResent() throws Exception {

@@ -16,12 +16,14 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.apache.activemq.artemis.api.core.QueueConfiguration;
 import org.apache.activemq.artemis.api.core.RoutingType;
 import org.apache.activemq.artemis.core.message.impl.CoreMessage;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * A message of the queue ORDERS with a duplicate id, a last-value key and no JMSMessageID, and the copy that 0.14.0
  * made when it moved the message. Both files are in Artemis's core format, and must never be edited.
  */
+@Tag("slow")
 class ArtemisReleasedCopyTest extends ArtemisSite {
     private static final Path FILES = Path.of("src/test/resources/moved-messages/0.14.0");
     private static final String ORDERS = "ORDERS";

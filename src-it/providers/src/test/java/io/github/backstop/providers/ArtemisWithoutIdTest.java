@@ -21,6 +21,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -28,6 +29,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Artemis gives no JMSMessageID to a message of a STOMP client, or of a sender that wants none. */
+@Tag("slow")
 class ArtemisWithoutIdTest extends ArtemisSite {
     private final List<String> calls = new CopyOnWriteArrayList<>();
 

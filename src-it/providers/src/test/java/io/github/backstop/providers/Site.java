@@ -34,9 +34,9 @@ abstract class Site<B extends Broker> {
     };
 
     B broker;
+    final TestNaming naming = TestNaming.open();
     private final TestServer server = new TestServer();
     private final BackstopResourceAdapter adapter = new BackstopResourceAdapter();
-    private final TestNaming naming = TestNaming.open();
 
     abstract B startBroker(Path directory) throws Exception;
 

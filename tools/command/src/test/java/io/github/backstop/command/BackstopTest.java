@@ -32,6 +32,11 @@ class BackstopTest {
     }
 
     @Test
+    void dlqSaysThatItsDeleteIsFinal() {
+        assertThat(CommandRun.of("dlq", "delete", "--help").out()).contains("Delete messages permanently.");
+    }
+
+    @Test
     void completionKnowsCommandsAndOptions() {
         assertThat(CommandRun.of("completion").out()).contains("redrive-all", "--dry-run", "--scratch");
     }

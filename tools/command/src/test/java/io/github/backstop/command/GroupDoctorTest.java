@@ -47,6 +47,7 @@ class GroupDoctorTest {
     }
 
     @Test
+    @Tag("slow")
     void aDeadAddressIsAWarningInTheOutputAndInTheReport(@KeptDir Path directory) throws IOException {
         Path report = directory.resolve("report.json");
         try (Socket dead = new Socket(); EmbeddedQueueManager mq = EmbeddedQueueManager.named("QM1")

@@ -61,18 +61,20 @@ public class ErrorMapper implements ExceptionMapper<RuntimeException> {
         } else if (request.getMethod().equals("POST") && !PortAudit.hasLogged(request)) {
             ConsoleMessage.ACTION_REFUSED.log(caller, what, describe(failure));
         }
-        return Response.fromResponse(answer(status, describe(failure, Audience.of(request))))
+        String text = describe(failure, Audience.of(request), Caller.of(request).operator());
+        return Response.fromResponse(answer(status, text))
                 .header(ProgressHeaders.OUTCOME, failure instanceof StillReadingException ? "running" : null)
                 .header(ProgressHeaders.NO_TRASH, failure instanceof NoTrashException ? "true" : null).build();
     }
 
+    /** For the log, and for the answer to an operator's action. */
     public static String describe(RuntimeException failure) {
-        return describe(failure, Audience.PROGRAM);
+        return describe(failure, Audience.PROGRAM, true);
     }
 
-    private static String describe(RuntimeException failure, Audience audience) {
+    private static String describe(RuntimeException failure, Audience audience, boolean operator) {
         return (failure instanceof NoSuchPortException ? "this server has no listener port " : "")
-                + Wording.message(failure, audience);
+                + Wording.message(failure, audience, operator);
     }
 
     private static StatusType status(RuntimeException failure) {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.console.api.http;
 
+import io.github.backstop.common.privacy.Quoting;
 import io.github.backstop.console.api.model.Message;
 import io.github.backstop.console.log.ConsoleMessage;
 import io.github.backstop.console.security.Caller;
@@ -56,7 +57,7 @@ public final class PortAudit {
             ConsoleMessage.NO_SUCH_PORT.log(operator, what);
             throw unknown;
         } catch (RuntimeException refused) {
-            ConsoleMessage.ACTION_REFUSED.log(operator, what, refused.getMessage());
+            ConsoleMessage.ACTION_REFUSED.log(operator, what, Quoting.sentenceOf(refused).whole());
             throw refused;
         }
     }

@@ -337,7 +337,7 @@ final class BulkJob implements Runnable {
                 return call.get();
             } catch (JournalUnavailableException down) {
                 if (first) {
-                    JobMessage.WAITING.log(job.id(), down.getMessage());
+                    JobMessage.WAITING.log(job.id(), down.sentence().whole());
                 }
                 if (Indexer.await(suspended, RETRY) || Thread.currentThread().isInterrupted()) {
                     throw new LeaseLostException();

@@ -90,7 +90,8 @@ final class TrashQueues {
             if (!problem.isEmpty()) {
                 throw new NoTrashException("The trash queue " + trash + " cannot be used: " + withCure(trash, problem)
                         + ". It must exist and have room, as after " + definition(port, trash)
-                        + ". The user of port " + port.port() + " needs GET, BROWSE, INQ, PUT and PASSALL on it.");
+                        + ". The user of port " + port.port() + " needs GET, BROWSE, INQ, PUT and PASSALL on it; "
+                        + "backstop doctor prints the commands.");
             }
             String base = session.baseName(trash);
             requireUnused(port, trash, base);

@@ -77,7 +77,8 @@ public abstract class ViewServlet extends HttpServlet {
         } else {
             throw failure;
         }
-        return new View("problem", new Problem(visit, status, Wording.message(failure, Audience.PAGE)));
+        return new View("problem",
+                new Problem(visit, status, Wording.message(failure, Audience.PAGE, visit.operator())));
     }
 
     /** Returns the page for a link or form that has led a browser to the API, which has refused it. */

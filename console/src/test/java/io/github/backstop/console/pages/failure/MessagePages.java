@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.console.pages.failure;
 
+import static org.awaitility.Awaitility.await;
+
 import io.github.backstop.console.failures.BulkJobs;
 import io.github.backstop.console.failures.FailedMessages;
 import io.github.backstop.console.failures.MessageContents;
@@ -43,7 +45,10 @@ public record MessagePages(MessageContents contents, BulkJobs jobs, Journal jour
         return http.body.toString();
     }
 
-    public static String search(TestServer server, String text, Caller caller) throws IOException {
-        return of(server, Http.get("/messages", null).parameter("text", text).as(caller));
+    /** Reloads the page, as its script does, until the search has ended. */
+    public static String search(TestServer server, String text, Caller caller) {
+        return await().pollInSameThread().until(
+                () -> of(server, Http.get("/messages", null).parameter("text", text).as(caller)),
+                page -> !page.contains("data-part"));
     }
 }

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
 
 class OverviewTest {
 
-    private static final JournalStatus RECORDING = new JournalStatus(true, true, "h2", "", 0, 0);
+    private static final JournalStatus RECORDING = new JournalStatus(true, true, "h2", "", "", 0, 0);
 
     private final MBeanServer server = MBeanServerFactory.newMBeanServer();
     private final Ports ports = new Ports(server);
@@ -70,8 +70,8 @@ class OverviewTest {
 
     @Test
     void tellsOfDroppedEntriesAndTransactionsInDoubt() throws Exception {
-        assertThat(html(row("a", "POISON", 1, 0), new JournalStatus(true, false, "h2", "disk full", 0, 1234),
-                List.of(new PendingTransactions.Branch("1:0a:01", "COMMIT", 90, "COMMIT pending for 90 s"))))
+        assertThat(html(row("a", "POISON", 1, 0), new JournalStatus(true, false, "h2", "disk full", "", 0, 1234),
+                List.of(new PendingTransactions.Branch("1:0a:01", "COMMIT", 90, "COMMIT pending for 90 s", ""))))
                 .contains("<title>1 stopped, 2 in doubt", "Journal entries dropped: 1,234", "disk full",
                         "2 transactions in doubt", "1:0a:01", "COMMIT pending for 90 s");
     }

@@ -95,6 +95,11 @@ public final class Sentence {
         return whole;
     }
 
+    /** Returns the form for the answer to one user's request. */
+    public String shownTo(boolean operator) {
+        return ViewerLimit.appliesTo(operator) || quote.isEmpty() ? plain : Privacy.ofThisServer().text(whole);
+    }
+
     /** Returns what the plain form leaves out, or an empty string. */
     public String quote() {
         return quote;

@@ -44,8 +44,7 @@ public final class ViewerLimit {
 
     /**
      * For entries of 0.13.0 and earlier, which have an exception's text in their sentence. New code uses a
-     * {@link Sentence}. The problems of the journal, of transaction recovery and of a wrapped adapter's queues
-     * have none, and also pass here. A text that quotes no exception stays as it is.
+     * {@link Sentence}. A text that quotes no exception stays as it is.
      */
     public static String sentence(String text) {
         String shown = IN_DUMP.matcher(text).replaceAll("$1" + Privacy.HIDDEN);

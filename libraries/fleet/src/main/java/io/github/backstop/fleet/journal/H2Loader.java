@@ -42,7 +42,7 @@ final class H2Loader extends ClassLoader {
                 type.getMethod("unload").invoke(null);
                 driver = type.getConstructor().newInstance();
             } catch (IOException | ReflectiveOperationException e) {
-                throw new SQLException("H2 could not be loaded: " + e, e);
+                throw new StoreException("H2 could not be loaded: ", e, "");
             }
         }
         return driver;

@@ -43,7 +43,7 @@ final class H2Recovery {
             }
             forgetOverwrittenChunks(file);
         } catch (ReflectiveOperationException e) {
-            throw new SQLException(file + " could not be recovered: " + (e.getCause() == null ? e : e.getCause()), e);
+            throw new StoreException(file + " could not be recovered: ", e.getCause() == null ? e : e.getCause(), "");
         }
     }
 

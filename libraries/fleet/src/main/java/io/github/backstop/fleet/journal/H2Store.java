@@ -61,12 +61,13 @@ final class H2Store implements Store {
 
     private Connection openFile() throws SQLException {
         if (directory.toString().contains(";")) {
-            throw new SQLException("H2 cannot use " + directory + ", because the path contains a semicolon");
+            throw new StoreException("H2 cannot use " + directory + ", because the path contains a semicolon");
         }
         try {
             PrivateDirectory.create(directory);
         } catch (IOException e) {
-            throw new SQLException("cannot create " + directory + " (" + e + "); set backstop.journal.directory", e);
+            throw new StoreException("cannot create " + directory + " (", e,
+                    "); let the server write there, or name another directory in backstop.journal.directory");
         }
         for (int server = 1;; server++) {
             try {
@@ -74,11 +75,11 @@ final class H2Store implements Store {
                 return newConnection();
             } catch (SQLException e) {
                 if (isDamage(e)) {
-                    throw new SQLException(name() + " is damaged; move it away, and a new journal is begun", e);
+                    throw new StoreException(name() + " is damaged; move it away, and a new journal is begun", e);
                 } else if (e.getErrorCode() != ALREADY_OPEN) {
                     throw e;
                 } else if (!mayChooseFile || server == MAX_SERVERS) {
-                    throw new SQLException(name() + " is in use by another process; give each server its own "
+                    throw new StoreException(name() + " is in use by another process; give each server its own "
                             + "backstop.journal.directory, or share a PostgreSQL database", e);
                 }
                 file = directory.resolve("journal-" + (server + 1));
@@ -95,7 +96,7 @@ final class H2Store implements Store {
         try (Connection connection = newConnection()) {
             // H2 would keep the file read-only for as long as it is open.
             if (connection.isReadOnly()) {
-                throw new SQLException(name() + " is read-only; let the server's user write to it");
+                throw new StoreException(name() + " is read-only; let the server's user write to it");
             }
         }
     }
@@ -126,7 +127,7 @@ final class H2Store implements Store {
             store.getClass().getMethod("compact", int.class, int.class).invoke(store, LEAST_FILL_RATE, MOST_COPIED);
             Sql.execute(connection, "checkpoint");
         } catch (ReflectiveOperationException e) {
-            throw new SQLException(name() + " could not be compacted: " + (e.getCause() == null ? e : e.getCause()), e);
+            throw new StoreException(name() + " could not be compacted: ", e.getCause() == null ? e : e.getCause(), "");
         }
     }
 

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.fleet.journal;
 
+import io.github.backstop.common.privacy.Privacy;
+import io.github.backstop.common.privacy.Sentence;
 import io.github.backstop.port.journal.JournalQueue;
 import io.github.backstop.port.journal.JournalSpool;
 import java.nio.file.Path;
@@ -91,9 +93,9 @@ public final class Journal implements AutoCloseable {
 
     /** Never waits for the database. */
     public JournalStatus status() {
-        String problem = writer.problem();
-        return new JournalStatus(settings.enabled(), problem.isEmpty(), database.name(), problem, backlog.size(),
-                queue.dropped());
+        Sentence problem = writer.problem();
+        return new JournalStatus(settings.enabled(), problem.plain().isEmpty(), database.name(), problem.plain(),
+                Privacy.ofThisServer().text(problem.quote()), backlog.size(), queue.dropped());
     }
 
     /** Returns one page, newest first, of all servers that share the database. */
@@ -198,7 +200,7 @@ public final class Journal implements AutoCloseable {
     }
 
     private <T> T read(JournalDatabase.Work<T> query) {
-        if (backlog.size() > 0 && writer.problem().isEmpty()) {
+        if (backlog.size() > 0 && writer.problem().plain().isEmpty()) {
             writer.flush(CATCH_UP); // operators expect to see what they have just done
         }
         return database.transaction(query);

@@ -23,7 +23,7 @@ final class JournalDatabase {
     private final long created = System.nanoTime();
 
     /** Null while the database is open. */
-    private volatile Exception closedBy = new SQLException("its database is still being opened");
+    private volatile Exception closedBy = new StoreException("its database is still being opened");
 
     JournalDatabase(Store store, Migrations migrations) {
         this.store = store;

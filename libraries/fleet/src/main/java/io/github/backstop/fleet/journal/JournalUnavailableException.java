@@ -1,23 +1,38 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.fleet.journal;
 
+import io.github.backstop.common.privacy.Quoting;
+import io.github.backstop.common.privacy.Sentence;
 import java.io.IOException;
 import java.util.Objects;
 import java.util.stream.Stream;
 
-/** The journal's database cannot be opened or did not carry out a request. The message says why. */
-public final class JournalUnavailableException extends RuntimeException {
+/** The journal's database cannot be opened or did not carry out a request. The message is the plain form. */
+public final class JournalUnavailableException extends RuntimeException implements Quoting {
 
     private static final long serialVersionUID = 1L;
     private static final int MAX_CAUSES = 20;
+    private static final String START = "The journal is unavailable: ";
+
+    private final transient Sentence sentence;
 
     JournalUnavailableException(String reason) {
-        super("The journal is unavailable: " + reason);
+        this(Sentence.of(reason));
     }
 
     JournalUnavailableException(Throwable cause) {
-        this(reason(cause));
+        this(cause instanceof Quoting own ? own.sentence() : Sentence.ofException(reason(cause), cause));
         initCause(cause);
+    }
+
+    private JournalUnavailableException(Sentence reason) {
+        super(START + reason.plain());
+        sentence = reason.between(START, "");
+    }
+
+    @Override
+    public Sentence sentence() {
+        return sentence;
     }
 
     private static String reason(Throwable failure) {

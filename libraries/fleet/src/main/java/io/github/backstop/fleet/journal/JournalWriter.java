@@ -3,6 +3,7 @@ package io.github.backstop.fleet.journal;
 
 import io.github.backstop.common.DaemonThreads;
 import io.github.backstop.common.FullHeap;
+import io.github.backstop.common.privacy.Sentence;
 import java.sql.SQLException;
 import java.time.Clock;
 import java.time.Duration;
@@ -23,8 +24,9 @@ final class JournalWriter {
     private static final Duration SLOW = Duration.ofSeconds(10);
     private static final int MOST_LOGGED_REASONS = 20;
     // Made in advance, because a full heap has no room for them.
-    private static final String STOPPED = new JournalUnavailableException("it has been stopped").getMessage();
-    private static final String NO_MEMORY = new JournalUnavailableException("the server is out of memory").getMessage();
+    private static final Sentence STOPPED = new JournalUnavailableException("it has been stopped").sentence();
+    private static final Sentence NO_MEMORY = new JournalUnavailableException("the server is out of memory").sentence();
+    private static final Sentence NONE = Sentence.of("");
 
     private final JournalDatabase database;
     private final Backlog backlog;
@@ -38,7 +40,7 @@ final class JournalWriter {
     private final Set<String> loggedReasons = new HashSet<>();
 
     private volatile boolean stopping;
-    private volatile String failure = "";
+    private volatile Sentence failure = NONE;
     private volatile Instant busySince = Instant.MAX;
     private Instant nextCheck = Instant.MIN;
     private boolean announced;
@@ -55,11 +57,16 @@ final class JournalWriter {
         thread.start();
     }
 
-    /** Returns why entries are not being written, or an empty string. */
-    String problem() {
-        return failure.isEmpty() && busySince.isBefore(clock.instant().minus(SLOW))
-                ? "The journal is slow: " + database.name() + " has not answered for over " + SLOW.toSeconds() + " s"
+    /** Returns why entries are not being written, or an empty sentence. */
+    Sentence problem() {
+        return isWriting() && busySince.isBefore(clock.instant().minus(SLOW))
+                ? Sentence.of("The journal is slow: " + database.name() + " has not answered for over "
+                        + SLOW.toSeconds() + " s")
                 : failure;
+    }
+
+    private boolean isWriting() {
+        return failure.equals(NONE);
     }
 
     /** Returns whether everything offered before the call was written in time. */
@@ -67,7 +74,7 @@ final class JournalWriter {
         CountDownLatch pass = nextPass.get();
         wakeUp.release();
         try {
-            return !stopping && pass.await(timeout.toMillis(), TimeUnit.MILLISECONDS) && failure.isEmpty();
+            return !stopping && pass.await(timeout.toMillis(), TimeUnit.MILLISECONDS) && isWriting();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return false;
@@ -92,7 +99,7 @@ final class JournalWriter {
         } finally {
             failure = STOPPED;
             Thread.interrupted(); // or H2 could not close its file
-            database.close(new SQLException("it has been stopped"));
+            database.close(new StoreException("it has been stopped"));
         }
     }
 
@@ -100,10 +107,10 @@ final class JournalWriter {
         try {
             while (!stopping) {
                 pass();
-                if (failure.isEmpty() && retention.step()) {
+                if (isWriting() && retention.step()) {
                     continue;
                 }
-                Duration pause = failure.isEmpty() ? INTERVAL : RETRY_INTERVAL;
+                Duration pause = isWriting() ? INTERVAL : RETRY_INTERVAL;
                 if (wakeUp.tryAcquire(pause.toMillis(), TimeUnit.MILLISECONDS)) {
                     wakeUp.drainPermits();
                 }
@@ -118,7 +125,7 @@ final class JournalWriter {
         CountDownLatch pass = nextPass.getAndSet(new CountDownLatch(1));
         try {
             busySince = clock.instant();
-            if (!failure.isEmpty() || !busySince.isBefore(nextCheck)) {
+            if (!isWriting() || !busySince.isBefore(nextCheck)) {
                 database.open();
                 nextCheck = busySince.plus(CHECK_INTERVAL);
                 writeBacklog();
@@ -129,15 +136,15 @@ final class JournalWriter {
                 JournalMessage.AVAILABLE.log(database.name());
             }
             announced = true;
-            failure = "";
+            failure = NONE;
             loggedReasons.clear();
         } catch (SQLException | RuntimeException | Error e) {
             if (e instanceof OutOfMemoryError) {
                 failure = NO_MEMORY;
             }
-            String reason = new JournalUnavailableException(e).getMessage();
-            if (loggedReasons.size() < MOST_LOGGED_REASONS && loggedReasons.add(reason.replaceAll("\\d", ""))) {
-                JournalMessage.UNAVAILABLE.log(reason);
+            Sentence reason = new JournalUnavailableException(e).sentence();
+            if (loggedReasons.size() < MOST_LOGGED_REASONS && loggedReasons.add(reason.whole().replaceAll("\\d", ""))) {
+                JournalMessage.UNAVAILABLE.log(reason.whole());
             }
             announced = false;
             failure = reason;

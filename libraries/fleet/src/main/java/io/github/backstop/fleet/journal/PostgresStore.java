@@ -46,9 +46,9 @@ final class PostgresStore implements Store {
             if (lookup.find(name) instanceof DataSource found) {
                 return found;
             }
-            throw new SQLException(name + " is not a JDBC data source");
+            throw new StoreException(name + " is not a JDBC data source");
         } catch (NamingException e) {
-            throw new SQLException(name() + " was not found in JNDI: " + e.getMessage(), e);
+            throw new StoreException(name() + " was not found in JNDI: ", e, "");
         }
     }
 
@@ -56,7 +56,7 @@ final class PostgresStore implements Store {
     public void begin(Connection connection) throws SQLException {
         String product = connection.getMetaData().getDatabaseProductName();
         if (!product.equals("PostgreSQL")) {
-            throw new SQLException(name() + " connects to " + product + ", but only PostgreSQL is supported");
+            throw new StoreException(name() + " connects to " + product + ", but only PostgreSQL is supported");
         }
         // Open Liberty's default is REPEATABLE READ, which would hide what another server did while this one waited.
         Sql.execute(connection, "set transaction isolation level read committed; set local statement_timeout = '30s'");

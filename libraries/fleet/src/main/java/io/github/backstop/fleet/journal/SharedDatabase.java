@@ -2,6 +2,7 @@
 package io.github.backstop.fleet.journal;
 
 import io.github.backstop.common.log.LogMessage;
+import io.github.backstop.common.privacy.Sentence;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -37,15 +38,15 @@ public final class SharedDatabase {
         return !settings.dataSource().isEmpty();
     }
 
-    /** Returns why a journal that should record is not open, or an empty string. */
-    public String problem() {
+    /** Returns why a journal that should record is not open, or an empty sentence. */
+    public Sentence problem() {
         try {
             if (isRecording()) {
                 database.requireOpen();
             }
-            return "";
+            return Sentence.of("");
         } catch (JournalUnavailableException closed) {
-            return closed.getMessage();
+            return closed.sentence();
         }
     }
 

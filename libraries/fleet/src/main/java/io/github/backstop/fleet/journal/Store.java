@@ -37,7 +37,7 @@ interface Store {
 
             @Override
             public Connection connect() throws SQLException {
-                throw new SQLException(reason);
+                throw new StoreException(reason);
             }
         };
     }

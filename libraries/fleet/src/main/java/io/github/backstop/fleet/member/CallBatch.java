@@ -2,12 +2,12 @@
 package io.github.backstop.fleet.member;
 
 import io.github.backstop.common.DaemonThreads;
+import io.github.backstop.common.privacy.Quoting;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
@@ -86,7 +86,7 @@ final class CallBatch {
 
     private static Object[] refusal(Exception failure) {
         Throwable cause = failure instanceof RuntimeMBeanException relayed ? relayed.getCause() : failure;
-        return MBeanCall.refusal(Objects.toString(cause.getMessage(), cause.toString()));
+        return MBeanCall.refusal(Quoting.sentenceOf(cause));
     }
 
     private void runEach(UnaryOperator<Object[]> server, List<String> laneOfEach, long deadline) {

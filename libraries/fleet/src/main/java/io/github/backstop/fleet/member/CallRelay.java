@@ -51,7 +51,7 @@ final class CallRelay {
             }
             throw new PortRefusedException(unanswered);
         } catch (JournalUnavailableException down) {
-            throw new PortRefusedException(unanswered + ": " + down.getMessage());
+            throw new PortRefusedException(down.sentence().between(unanswered + ": ", ""));
         } finally {
             remove(id);
         }

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.fleet.member;
 
+import io.github.backstop.common.privacy.Quoting;
+import io.github.backstop.common.privacy.Sentence;
 import io.github.backstop.fleet.journal.JournalUnavailableException;
 import io.github.backstop.fleet.journal.SharedDatabase;
 import io.github.backstop.fleet.ports.RecentPorts;
@@ -98,10 +100,10 @@ final class CallRunner {
 
     private String reply(CallRows.Call call) {
         try {
-            return Envelopes.seal(call.late() ? MBeanCall.refusal("the call reached its server too late")
+            return Envelopes.seal(call.late() ? MBeanCall.refusal(Sentence.of("the call reached its server too late"))
                     : carryOut(call), call.replyKey());
         } catch (RuntimeException | OutOfMemoryError e) {
-            return Envelopes.seal(MBeanCall.refusal(e.toString()), call.replyKey());
+            return Envelopes.seal(MBeanCall.refusal(Quoting.sentenceOf(e)), call.replyKey());
         }
     }
 }

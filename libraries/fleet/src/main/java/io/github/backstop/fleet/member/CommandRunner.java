@@ -2,6 +2,7 @@
 package io.github.backstop.fleet.member;
 
 import io.github.backstop.common.FullHeap;
+import io.github.backstop.common.privacy.Quoting;
 import io.github.backstop.fleet.member.CommandRows.Command;
 import io.github.backstop.fleet.member.CommandRows.Result;
 import io.github.backstop.fleet.ports.CommandEffect;
@@ -16,7 +17,6 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -117,7 +117,7 @@ final class CommandRunner {
         } catch (NoSuchPortException undeployed) {
             return new Result(Optional.empty(), "the port is no longer deployed");
         } catch (RuntimeException refused) {
-            return new Result(Optional.empty(), Objects.toString(refused.getMessage(), refused.toString()));
+            return new Result(Optional.empty(), Quoting.sentenceOf(refused).plain());
         }
     }
 

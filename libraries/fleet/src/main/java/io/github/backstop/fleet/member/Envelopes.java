@@ -12,6 +12,7 @@ import com.nimbusds.jose.crypto.ECDHEncrypter;
 import com.nimbusds.jose.jwk.Curve;
 import com.nimbusds.jose.jwk.ECKey;
 import com.nimbusds.jose.jwk.gen.ECKeyGenerator;
+import io.github.backstop.common.privacy.Sentence;
 import io.github.backstop.fleet.ports.PortRefusedException;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -50,7 +51,8 @@ final class Envelopes {
             envelope.encrypt(new ECDHEncrypter(ECKey.parse(publicKey)));
             return envelope.serialize();
         } catch (IOException | JOSEException | ParseException e) {
-            throw new PortRefusedException("a call between servers cannot be written: " + e);
+            throw new PortRefusedException(Sentence.ofException(e)
+                    .between("a call between servers cannot be written: ", ""));
         }
     }
 
@@ -64,7 +66,8 @@ final class Envelopes {
                 return (Object[]) in.readObject();
             }
         } catch (IOException | JOSEException | ParseException | ClassNotFoundException e) {
-            throw new PortRefusedException("a call between servers cannot be read: " + e);
+            throw new PortRefusedException(Sentence.ofException(e)
+                    .between("a call between servers cannot be read: ", ""));
         }
     }
 }

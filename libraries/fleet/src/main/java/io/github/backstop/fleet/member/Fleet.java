@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.fleet.member;
 
+import io.github.backstop.common.privacy.Sentence;
 import io.github.backstop.fleet.journal.JournalUnavailableException;
 import io.github.backstop.fleet.journal.SharedDatabase;
 import io.github.backstop.fleet.member.CommandRows.Answer;
@@ -96,8 +97,8 @@ public final class Fleet implements OtherPorts, AutoCloseable {
         return new PortSurvey(jmx, id, member.map(self -> new CallRelay(database, self.envelopes())));
     }
 
-    /** Returns why this server's journal is not open, or an empty string. */
-    public String journalProblem() {
+    /** Returns why this server's journal is not open, or an empty sentence. */
+    public Sentence journalProblem() {
         return database.problem();
     }
 

@@ -3,6 +3,7 @@ package io.github.backstop.fleet.member;
 
 import io.github.backstop.common.DaemonThreads;
 import io.github.backstop.common.FullHeap;
+import io.github.backstop.common.privacy.Sentence;
 import io.github.backstop.fleet.journal.JournalUnavailableException;
 import io.github.backstop.fleet.journal.SharedDatabase;
 import io.github.backstop.fleet.member.CommandRows.Command;
@@ -206,12 +207,12 @@ final class FleetMember implements AutoCloseable {
             joined = true;
             failure = "";
         } catch (RuntimeException | Error e) {
-            String reason = e instanceof JournalUnavailableException ? e.getMessage() : e.toString();
+            Sentence reason = e instanceof JournalUnavailableException down ? down.sentence() : Sentence.ofException(e);
             if (failure.isEmpty()) {
-                FleetMessage.CUT_OFF.log(reason);
+                FleetMessage.CUT_OFF.log(reason.whole());
             }
             joined = false;
-            failure = reason;
+            failure = reason.plain();
         } finally {
             pass.countDown();
         }

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.fleet.member;
 
+import io.github.backstop.common.privacy.Quoting;
+import io.github.backstop.common.privacy.Sentence;
 import io.github.backstop.fleet.ports.PortRefusedException;
 import java.util.Arrays;
 import java.util.List;
@@ -87,8 +89,9 @@ record MBeanCall(String method, ObjectName name, List<Object> arguments) {
             return reply(Ending.NO_OPERATION, e.getMessage());
         } catch (JMException | RuntimeException e) {
             Throwable cause = Objects.requireNonNullElse(e.getCause(), e);
-            return reply(cause instanceof IllegalArgumentException ? Ending.INVALID : Ending.REFUSED,
-                    Objects.toString(cause.getMessage(), cause.toString()));
+            return cause instanceof IllegalArgumentException
+                    ? reply(Ending.INVALID, Objects.toString(cause.getMessage(), cause.toString()))
+                    : refusal(Quoting.sentenceOf(cause));
         }
     }
 
@@ -96,8 +99,8 @@ record MBeanCall(String method, ObjectName name, List<Object> arguments) {
         return reply(Ending.RETURNED, value);
     }
 
-    static Object[] refusal(String why) {
-        return reply(Ending.REFUSED, why);
+    static Object[] refusal(Sentence why) {
+        return new Object[] {Ending.REFUSED.name(), why.whole(), why.plain()};
     }
 
     private static Object[] reply(Ending ending, Object value) {
@@ -119,7 +122,8 @@ record MBeanCall(String method, ObjectName name, List<Object> arguments) {
         return switch (Ending.valueOf((String) reply[0])) {
             case RETURNED -> reply[1];
             case INVALID -> throw new RuntimeMBeanException(new IllegalArgumentException((String) reply[1]));
-            case REFUSED -> throw new RuntimeMBeanException(new IllegalStateException((String) reply[1]));
+            case REFUSED -> throw new RuntimeMBeanException(
+                    Quoting.forJmx(Sentence.quoting((String) reply[1], (String) reply[2])));
             case NO_MBEAN -> throw new InstanceNotFoundException((String) reply[1]);
             case NO_OPERATION -> throw new ReflectionException(new NoSuchMethodException((String) reply[1]));
         };

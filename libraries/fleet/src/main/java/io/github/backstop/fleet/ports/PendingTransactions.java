@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.fleet.ports;
 
+import io.github.backstop.common.privacy.Sentence;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -27,7 +28,12 @@ public record PendingTransactions(List<Branch> branches, long completed, Databas
     private static final String PENDING = "PendingBranches";
     private static final String COMPLETED = "CompletedBranchCount";
 
-    public record Branch(String xid, String outcome, long ageSeconds, String description) { }
+    /** @param detail why the latest attempt failed, or why there is none; it may be an exception's text */
+    public record Branch(String xid, String outcome, long ageSeconds, String description, String detail) {
+        public Sentence sentence() {
+            return Sentence.quoting(detail.isEmpty() ? "" : "; " + detail, "").between(description, "");
+        }
+    }
 
     /** @param watched how many decisions are kept in case their branches, which no database lists, appear late */
     public record Databases(List<Branch> branches, long completed, long watched) { }
@@ -80,9 +86,9 @@ public record PendingTransactions(List<Branch> branches, long completed, Databas
         long age = (Long) data.get("ageSeconds");
         return new Branch((String) data.get("xid"), outcome, age,
                 Stream.of(outcome + " pending for " + age + " s", part(data, "", "owner"),
-                        part(data, "", "queueManager"), part(data, "database ", "database"),
-                        part(data, "", "lastFailure")).filter(part -> !part.isEmpty())
-                        .collect(Collectors.joining("; ")));
+                        part(data, "", "queueManager"), part(data, "database ", "database"))
+                        .filter(part -> !part.isEmpty()).collect(Collectors.joining("; ")),
+                part(data, "", "lastFailure"));
     }
 
     private static String part(CompositeData data, String label, String key) {

@@ -76,7 +76,7 @@ record RecoveryTroubles(FleetView view, Ports ports, ServerRun run, Map<Trouble.
     private Trouble waiting(AwaitedResource resource) {
         return new Trouble(new Trouble.Key(Kind.RECOVERY_WAITING, resource.name() + on(view.self())), true, "",
                 "On server " + view.self() + ", " + resource.summary() + "; " + resource.remedy()
-                        + ". Messages of its unfinished transactions stay locked meanwhile.", resource.reason(), 0);
+                        + ". Messages of its unfinished transactions stay locked meanwhile.", resource.outline(), 0);
     }
 
     /** A wait also vanishes with its adapter, and after a restart recovery may not have come to it yet. */

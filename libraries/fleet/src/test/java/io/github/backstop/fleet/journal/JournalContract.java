@@ -279,9 +279,11 @@ abstract class JournalContract {
         console.deploy().ports.failed(key(1), 2, "no stock");
         console.restart();
 
-        assertThat(console.journal.status().problem()).contains("connection refused");
+        assertThat(console.journal.status().problem()).endsWith("SQLException");
+        assertThat(console.journal.status().cause()).contains("connection refused");
         assertThatThrownBy(() -> console.journal.causes(List.of(key(1))))
-                .isInstanceOf(JournalUnavailableException.class).hasMessageContaining("connection refused");
+                .hasMessageNotContaining("connection refused").isInstanceOfSatisfying(JournalUnavailableException.class,
+                        down -> assertThat(down.sentence().whole()).contains("connection refused"));
 
         console.store.down.set(false);
         assertIsTheStockFailure(console.written().causes(List.of(key(1))));
@@ -295,7 +297,8 @@ abstract class JournalContract {
         console.ports.failed(key(2), 1, "waits");
 
         assertThat(console.journal.flush()).isFalse();
-        assertThat(console.journal.status().problem()).contains("no_room").doesNotContain("waits");
+        assertThat(console.journal.status().problem()).doesNotContain("no_room");
+        assertThat(console.journal.status().cause()).contains("no_room").doesNotContain("waits");
         assertThat(console.journal.causes(List.of(key(1), key(2)))).containsOnlyKeys(key(1));
 
         console.sql("alter table backstop_entry drop constraint no_room");

@@ -4,6 +4,7 @@ package io.github.backstop.fleet.journal;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.github.backstop.common.privacy.Quoting;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -43,7 +44,7 @@ class UnwritableJournalTest {
             console.restart();
             console.ports.failed(TestConsole.key(2), 1, "meanwhile");
 
-            assertThat(console.journal.database().problem()).contains("journal.mv.db is read-only");
+            assertThat(console.journal.database().problem().whole()).contains("journal.mv.db is read-only");
         }
 
         assertThat(console.texts()).containsExactly("meanwhile", "before");
@@ -55,9 +56,10 @@ class UnwritableJournalTest {
 
         assertThatThrownBy(() -> console.journal.database().transaction(connection -> {
             throw new SQLException("General error; SQL statement:\ninsert", new IOException("No space left"));
-        })).hasMessageEndingWith("No space left: General error");
+        })).satisfies(down -> assertThat(Quoting.sentenceOf(down).whole()).endsWith("No space left: General error"));
 
-        assertThatThrownBy(() -> console.sql("select * from until_closed")).hasMessageContaining("not found");
+        assertThatThrownBy(() -> console.sql("select * from until_closed"))
+                .satisfies(down -> assertThat(Quoting.sentenceOf(down).whole()).contains("not found"));
         assertThat(console.texts()).containsExactly("before");
     }
 }

@@ -3,7 +3,12 @@ package io.github.backstop.fleet.member;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
+import io.github.backstop.common.privacy.Quoting;
+import io.github.backstop.common.privacy.Sentence;
+import io.github.backstop.fleet.ports.PortRefusedException;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,6 +24,8 @@ import javax.management.StandardMBean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class CallBatchTest {
     private final MBeanServer jmx = MBeanServerFactory.newMBeanServer();
@@ -36,6 +43,8 @@ class CallBatchTest {
             case "hang" -> released.join();
             case "release" -> String.valueOf(released.complete("late"));
             case "refuse" -> throw new IllegalStateException("no");
+            case "quote" -> throw Quoting.forJmx(Sentence.ofException(new IOException("Ms Adams")).between("no: ", ""));
+            case "fail" -> throw new ArithmeticException("Ms Adams");
             default -> word;
         };
         jmx.registerMBean(new StandardMBean(port, EchoMXBean.class, true), name("orders"));
@@ -80,6 +89,20 @@ class CallBatchTest {
         batch.runOn(request -> CallBatch.answer(request, jmx, Duration.ofMinutes(1)), deadline);
 
         assertThat(replies).noneMatch(CompletableFuture::isDone);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"quote, no: java.io.IOException", "fail, java.lang.ArithmeticException"})
+    void anotherExceptionsTextArrivesInAFieldOfItsOwn(String word, String plain) throws JMException {
+        CompletableFuture<Object[]> reply = add("a", "orders", word);
+
+        batch.runOn(request -> CallBatch.answer(request, jmx, Duration.ZERO), deadline);
+
+        PortRefusedException refused =
+                new PortRefusedException(catchThrowable(() -> MBeanCall.result(reply.join())).getCause());
+        assertThat(refused).hasMessage(plain);
+        assertThat(refused.sentence().shownTo(false)).isEqualTo(plain);
+        assertThat(refused.sentence().shownTo(true)).isEqualTo(plain + ": Ms Adams");
     }
 
     private List<CompletableFuture<Object[]>> threeCalls() throws JMException {

@@ -63,7 +63,7 @@ class RecoveryAlertsTest extends SimulatedAlerts {
 
     @Test
     void aWaitOutlastsARestartUntilRecoveryHasEnded() throws JMException {
-        RecoveryWaitMXBean wait = () -> new AwaitedResource("database shop", "refused", "make it reachable");
+        RecoveryWaitMXBean wait = () -> new AwaitedResource("database shop", "refused", "a.B", "make it reachable");
         fleet.recovering = true;
         ObjectName name = new ObjectName("io.github.backstop.recovery:type=Wait,id=a");
         MBeanServer jmx = fleet.boot("a", 0, 0).jmx;
@@ -102,7 +102,7 @@ class RecoveryAlertsTest extends SimulatedAlerts {
         "queue manager QM1, restarts, If somebody ended the wait, next start.",
         "a restart of the server, restarts, no longer waits, of the server on a. This"})
     void theEndOfAWaitIsNoAllClear(String awaited, String server, String seen, String next) throws JMException {
-        RecoveryWaitMXBean wait = () -> new AwaitedResource(awaited, "refused", "repair it");
+        RecoveryWaitMXBean wait = () -> new AwaitedResource(awaited, "refused", "a.B", "repair it");
         MBeanServer jmx = fleet.boot("a", 0, 0).jmx;
         ObjectName name = new ObjectName("io.github.backstop.recovery:type=Wait,id=a");
         jmx.registerMBean(wait, name);

@@ -46,6 +46,7 @@ class SeveralServersAlertsTest extends SimulatedAlerts {
     @ParameterizedTest
     @CsvSource({"NONE, SHORT_WAITS_AND_COMMITS", "SHORT_WAITS_AND_COMMITS, SHORT_WAITS_AND_COMMITS",
         "SHORT_WAITS, SHORT_WAITS"})
+    @Tag("slow")
     void shortWaitsOnAHealthyFleetDoNotAddUp(Fault ofA, Fault ofB) throws JMException {
         fleet.boot("c", 0, 0);
         fleet.faults.putAll(Map.of("a", ofA, "b", ofB, "c", Fault.NONE_AND_IDLE));

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.port.failure;
 
+import io.github.backstop.common.log.ErrorCodes;
 import io.github.backstop.formats.internal.TextCut;
 import java.util.ArrayList;
 import java.util.Collections;

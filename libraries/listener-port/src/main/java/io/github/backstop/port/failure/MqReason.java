@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.port.failure;
 
+import io.github.backstop.common.log.Getters;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;

@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.port.message;
 
+import io.github.backstop.common.privacy.Quoting;
 import io.github.backstop.common.privacy.Sentence;
 
 /** What was asked for was not done, and nothing was changed; the message says why, and what would help. */
-public class MessageRefusedException extends IllegalStateException {
+public class MessageRefusedException extends IllegalStateException implements Quoting {
     private static final long serialVersionUID = 1L;
 
     private final transient Sentence sentence;
@@ -23,7 +24,7 @@ public class MessageRefusedException extends IllegalStateException {
         return new MessageRefusedException(Sentence.ofException(thrown).between("the provider refused: ", ""));
     }
 
-    /** Returns the message, with the text of any other exception in a field of its own. */
+    @Override
     public Sentence sentence() {
         return sentence;
     }

@@ -3,6 +3,7 @@ package io.github.backstop.port.failure;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.backstop.common.log.ErrorCodes;
 import java.net.URISyntaxException;
 import java.sql.SQLException;
 import org.junit.jupiter.api.Test;

@@ -1,14 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.platform.recovery;
 
+import io.github.backstop.common.privacy.Sentence;
+
 /**
  * What the server's recovery needs in order to go on: after a crash, usually a database or queue manager.
  *
- * @param name   such as {@code database shop}; stored alerts have it after {@link #WAITING}
- * @param reason why the latest attempt failed; it may quote an exception
- * @param remedy how to end the wait
+ * @param name    such as {@code database shop}; stored alerts have it after {@link #WAITING}
+ * @param reason  why the latest attempt failed; it may quote an exception
+ * @param outline the same without the exception's text
+ * @param remedy  how to end the wait
  */
-public record AwaitedResource(String name, String reason, String remedy) {
+public record AwaitedResource(String name, String reason, String outline, String remedy) {
     public static final String WAITING = "recovery after a crash is waiting for ";
     // How a name begins. Stored alerts have these words.
     public static final String DATABASE = "database ";
@@ -23,6 +26,10 @@ public record AwaitedResource(String name, String reason, String remedy) {
             "a thread dump shows what \"Recovery Helper Thread\" or \"JTS Resync Thread\" waits for; make that "
                     + "reachable, or else restart the server");
 
+    private AwaitedResource(String name, String ownWords, String remedy) {
+        this(name, ownWords, ownWords, remedy);
+    }
+
     /** Returns whether Backstop itself holds the recovery, for a crash marker. */
     boolean hasMarker() {
         return !name.equals(RESTART.name) && !name.equals(UNKNOWN.name);
@@ -35,9 +42,10 @@ public record AwaitedResource(String name, String reason, String remedy) {
                 + ", which can hold up every XA transaction of the server";
     }
 
-    /** A failed attempt comes last, because viewers may see nothing from an exception's text onwards. */
-    public String description() {
-        return hasMarker() ? summary() + "; " + remedy + "; the last attempt failed with " + reason
-                : summary() + "; " + reason + "; " + remedy;
+    public Sentence description() {
+        Sentence why = reason.equals(outline) ? Sentence.of(reason)
+                : Sentence.ofFailure(reason, "the last attempt: " + reason, outline);
+        return hasMarker() ? why.between(summary() + "; " + remedy + "; the last attempt failed with ", "")
+                : why.between(summary() + "; ", "; " + remedy);
     }
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.platform.recovery;
 
+import io.github.backstop.common.privacy.Sentence;
 import io.github.backstop.platform.PayaraNodeId;
 import io.github.backstop.platform.PayaraXaPools;
 import io.github.backstop.platform.PlatformMessage;
@@ -160,7 +161,7 @@ public final class NodeIdGuard {
         };
         try {
             RecoveryWait.forNodeId(crashed).repeat(refusal, () -> Files.notExists(file) ? List.of() : List.of(file),
-                    Exception::getMessage,
+                    refused -> Sentence.of(refused.getMessage()),
                     (failure, left) -> PlatformMessage.NODE_ID_AWAITED.log(crashed.id(), reason, crashed.host(), file));
         } catch (IllegalStateException givenUp) {
             // an operator or an interrupt has ended the wait

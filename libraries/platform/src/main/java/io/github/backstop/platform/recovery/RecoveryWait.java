@@ -2,6 +2,7 @@
 package io.github.backstop.platform.recovery;
 
 import io.github.backstop.common.log.SafeText;
+import io.github.backstop.common.privacy.Sentence;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -61,7 +62,7 @@ public final class RecoveryWait implements AutoCloseable {
 
     /** Repeats the attempt every second, until it succeeds or no marker is left. Then it closes this wait. */
     public <T, E extends Exception> T repeat(Attempt<T, E> attempt, Supplier<List<Path>> markers,
-            Function<Exception, String> describe, BiConsumer<String, List<Path>> warn) throws E {
+            Function<Exception, Sentence> describe, BiConsumer<String, List<Path>> warn) throws E {
         try (this) {
             for (int failures = 0;; failures++) {
                 try {
@@ -71,10 +72,10 @@ public final class RecoveryWait implements AutoCloseable {
                     if (left.isEmpty() || Thread.currentThread().isInterrupted()) {
                         throw e;
                     }
-                    String reason = describe.apply(e);
+                    Sentence reason = describe.apply(e);
                     failed(reason, left);
                     if (failures % ATTEMPTS_PER_WARNING == 0) {
-                        warn.accept(reason, left);
+                        warn.accept(reason.whole(), left);
                     }
                 }
                 LockSupport.parkNanos(TimeUnit.SECONDS.toNanos(1));
@@ -83,10 +84,10 @@ public final class RecoveryWait implements AutoCloseable {
     }
 
     /** @param markers the files whose deletion ends the wait */
-    public void failed(String reason, Collection<Path> markers) {
+    public void failed(Sentence reason, Collection<Path> markers) {
         String files = markers.stream().map(Path::toString).collect(Collectors.joining(" and "));
-        shown.show(new AwaitedResource(SafeText.line(resource), SafeText.line(reason),
-                SafeText.line(remedy.apply(files))));
+        shown.show(new AwaitedResource(SafeText.line(resource), SafeText.line(reason.whole()),
+                SafeText.line(reason.plain()), SafeText.line(remedy.apply(files))));
     }
 
     @Override
@@ -102,7 +103,7 @@ public final class RecoveryWait implements AutoCloseable {
                 try {
                     CompositeData data = (CompositeData) jmx.getAttribute(name, "Awaited");
                     found.add(new AwaitedResource((String) data.get("name"), (String) data.get("reason"),
-                            (String) data.get("remedy")));
+                            (String) data.get("outline"), (String) data.get("remedy")));
                 } catch (InstanceNotFoundException ended) {
                     // since the query
                 }

@@ -63,7 +63,7 @@ public final class RecoveryWatch implements AutoCloseable {
 
     private void show(AwaitedResource awaited, PlatformMessage message) {
         if (shown.show(awaited)) {
-            message.log(awaited.description());
+            message.log(awaited.description().whole());
         }
     }
 

@@ -2,6 +2,7 @@
 package io.github.backstop.runtime.jmx;
 
 import io.github.backstop.common.privacy.Privacy;
+import io.github.backstop.common.privacy.Quoting;
 import io.github.backstop.port.failure.FailedDelivery;
 import io.github.backstop.port.failure.FailedMessage;
 import io.github.backstop.port.failure.FailureCause;
@@ -471,7 +472,7 @@ final class ManagedPort extends ManagedSettings {
         try {
             return call.get();
         } catch (IllegalStateException e) {
-            throw new IllegalStateException(e.getMessage()); // a class that every JMX client has
+            throw Quoting.forJmx(Quoting.sentenceOf(e));
         }
     }
 

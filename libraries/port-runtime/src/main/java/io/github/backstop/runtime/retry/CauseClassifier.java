@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.runtime.retry;
 
+import io.github.backstop.common.log.Getters;
 import io.github.backstop.port.failure.FailureCause;
-import io.github.backstop.port.failure.Getters;
 import io.github.backstop.port.verdict.Blame;
 import io.github.backstop.port.verdict.PortMode;
 import java.sql.SQLException;

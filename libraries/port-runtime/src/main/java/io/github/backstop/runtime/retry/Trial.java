@@ -237,6 +237,7 @@ public abstract sealed class Trial permits CountingTrial, FlowTrial, OrderedTria
         delivery = entered.get();
     }
 
+    @SuppressWarnings("ReferenceEquality") // the same object is meant
     public synchronized boolean isFor(Object ended) {
         return step != Step.DONE && delivery == ended;
     }

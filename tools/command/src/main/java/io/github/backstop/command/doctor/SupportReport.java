@@ -79,7 +79,7 @@ final class SupportReport {
         String hidden = text;
         // longest first, because one value may contain another
         for (String value : properties.keySet().stream().filter(this::isHidden).map(properties::get)
-                .sorted(Comparator.comparing(String::length).reversed()).toList()) {
+                .sorted(Comparator.comparingInt(String::length).reversed()).toList()) {
             hidden = hidden.replaceAll("(?<!\\p{Alnum})" + Pattern.quote(value) + "(?!\\p{Alnum})", HIDDEN);
         }
         return HOST.matcher(hidden).replaceAll(HIDDEN);

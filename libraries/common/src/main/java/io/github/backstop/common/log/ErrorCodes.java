@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.github.backstop.port.failure;
+package io.github.backstop.common.log;
 
 import java.sql.SQLException;
 import java.util.List;
@@ -7,14 +7,14 @@ import java.util.Optional;
 import java.util.StringJoiner;
 
 /** Reads the codes of exceptions whose class says little, such as SQLException, JMSException and MQException. */
-final class ErrorCodes {
+public final class ErrorCodes {
     private static final List<String> GETTERS = List.of("getErrorCode", "getReasonCode", "getReason", "getStatusCode");
 
     private ErrorCodes() {
     }
 
     /** Returns a text such as {@code SQL state 40001, error code 1213}, or an empty string. */
-    static String of(Throwable thrown) {
+    public static String of(Throwable thrown) {
         StringJoiner codes = new StringJoiner(", ");
         if (thrown instanceof SQLException) {
             code(thrown, "getSQLState").ifPresent(state -> codes.add("SQL state " + state));

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.github.backstop.port.failure;
+package io.github.backstop.common.log;
 
 import java.lang.reflect.Method;
 import java.util.Map;
