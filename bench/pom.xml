@@ -212,7 +212,8 @@
                   <goal>exec</goal>
                 </goals>
                 <configuration>
-                  <executable>java</executable>
+                  <!-- It starts Payara Micro 6 with its own JDK. -->
+                  <executable>${env.JAVA17_HOME}/bin/java</executable>
                   <workingDirectory>${project.build.directory}</workingDirectory>
                   <arguments>
                     <argument>-Dbench.archives=${project.build.directory}/archives</argument>

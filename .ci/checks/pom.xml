@@ -17,7 +17,7 @@
         <dependency>
           <groupId>com.puppycrawl.tools</groupId>
           <artifactId>checkstyle</artifactId>
-          <version>12.3.1</version>
+          <version>14.6.0</version>
         </dependency>
       </dependencies>
     </profile>
@@ -27,7 +27,7 @@
         <dependency>
           <groupId>com.google.errorprone</groupId>
           <artifactId>error_prone_core</artifactId>
-          <version>2.42.0</version>
+          <version>2.54.0</version>
         </dependency>
       </dependencies>
     </profile>
@@ -37,7 +37,7 @@
         <dependency>
           <groupId>com.github.siom79.japicmp</groupId>
           <artifactId>japicmp</artifactId>
-          <version>0.27.0</version>
+          <version>1.1.0</version>
         </dependency>
       </dependencies>
     </profile>

@@ -35,7 +35,7 @@ def findings(*command: str | Path) -> list[str]:
 def class_path(pom: Path, file: Path, *options: str) -> str:
     if not file.exists():
         output("mvn", "-B", "-q", "-f", pom, *options, f"-Dmdep.outputFile={file}",
-               "org.apache.maven.plugins:maven-dependency-plugin:3.8.1:build-classpath")
+               "org.apache.maven.plugins:maven-dependency-plugin:3.11.0:build-classpath")
     return file.read_text(encoding="utf-8").strip()
 
 

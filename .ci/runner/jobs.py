@@ -14,7 +14,7 @@ STARTER = "spring/spring-boot-starter"
 INSTALLING = ["src-it/arquillian", "src-it/browser", "src-it/wire"]
 STEPS = re.findall(r"^step_([\w-]+)\(", (ROOT / ".ci/run").read_text(encoding="utf-8"), re.MULTILINE)
 GATE = ["production", "slow", "chromium", "arquillian", "billing", "demo", "acceptance", "compatibility", "lint"]
-PART_STEPS = {"spring": ["starter-boot4", "boot", "example"], "versions": ["jdk25", "clients", "clone", "other-user"],
+PART_STEPS = {"spring": ["starter-boot4", "boot", "example"], "versions": ["jdk17", "clients", "clone", "other-user"],
               "release": ["reproducible", "restamp", "deploy", "ibm-adapter", "lint-all"]}
 
 
@@ -29,7 +29,7 @@ def plain_modules() -> list[str]:
 
 def step(name: str, part: str = "") -> Job:
     slow = [module for module in plain_modules() if module_tags(module) & {"slow", "external"}]
-    modules = {"slow": slow, "jdk25": plain_modules(), "starter-boot4": [STARTER], "boot": [STARTER, EXAMPLE],
+    modules = {"slow": slow, "jdk17": plain_modules(), "starter-boot4": [STARTER], "boot": [STARTER, EXAMPLE],
                "example": [EXAMPLE], "arquillian": ["src-it/arquillian"], "ibm-adapter": ["src-it/arquillian"],
                "chromium": ["src-it/browser"], "production": [SERVERS], "install-servers": [SERVERS],
                "acceptance": ["src-it/acceptance"], "restamp": ["target/ci/first"], "deploy": ["target/ci/first"]}

@@ -54,10 +54,6 @@
               </target>
             </configuration>
           </execution>
-          <execution>
-            <id>backdate-jars</id>
-            <phase>package</phase>
-          </execution>
         </executions>
       </plugin>
     </plugins>

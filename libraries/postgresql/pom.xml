@@ -52,7 +52,7 @@
     <dependency>
       <groupId>org.hibernate.orm</groupId>
       <artifactId>hibernate-core</artifactId>
-      <version>6.6.29.Final</version>
+      <version>6.6.59.Final</version>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -133,15 +133,6 @@
                 </relocation>
               </relocations>
             </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <artifactId>maven-antrun-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>backdate-jars</id>
-            <phase>package</phase>
           </execution>
         </executions>
       </plugin>

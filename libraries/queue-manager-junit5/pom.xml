@@ -14,6 +14,11 @@
   <packaging>jar</packaging>
   <name>Backstop :: Queue manager for JUnit 5</name>
 
+  <properties>
+    <!-- The extension must also run in users' JUnit 5. The other modules use it in JUnit 6. -->
+    <junit.version>5.14.5</junit.version>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.github.backstop</groupId>

@@ -16,9 +16,9 @@
 
   <properties>
     <micrometer.version>1.15.12</micrometer.version>
-    <micrometer.boot4.version>1.18.0</micrometer.boot4.version>
+    <micrometer.boot4.version>1.18.1</micrometer.boot4.version>
     <spring6.version>6.2.19</spring6.version>
-    <spring7.version>7.1.0</spring7.version>
+    <spring7.version>7.1.1</spring7.version>
   </properties>
 
   <dependencies>
@@ -113,7 +113,7 @@
     <dependency>
       <groupId>org.messaginghub</groupId>
       <artifactId>pooled-jms</artifactId>
-      <version>3.1.9</version>
+      <version>3.2.6</version>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -266,15 +266,6 @@
                 </additionalClasspathDependency>
               </additionalClasspathDependencies>
             </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <artifactId>maven-antrun-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>backdate-jars</id>
-            <phase>package</phase>
           </execution>
         </executions>
       </plugin>

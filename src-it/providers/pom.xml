@@ -22,7 +22,7 @@
     <maven.deploy.skip>true</maven.deploy.skip>
     <maven.install.skip>true</maven.install.skip>
     <artemis-journal.version>${artemis.version}</artemis-journal.version>
-    <protonj2.version>1.1.0</protonj2.version>
+    <protonj2.version>1.5.0</protonj2.version>
   </properties>
 
   <dependencies>

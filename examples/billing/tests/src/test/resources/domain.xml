@@ -61,7 +61,7 @@
           <property value="${com.sun.aas.instanceRoot}/config/keyfile" name="file"/>
           <property value="fileRealm" name="jaas-context"/>
         </auth-realm>
-        <jacc-provider policy-configuration-factory-provider="fish.payara.security.jacc.provider.PolicyConfigurationFactoryImpl" policy-provider="fish.payara.security.jacc.provider.PolicyProviderImpl" name="default"/>
+        <jacc-provider policy-configuration-factory-provider="org.glassfish.exousia.modules.def.DefaultPolicyConfigurationFactory" policy-provider="org.glassfish.exousia.modules.def.DefaultPolicy" name="default"/>
       </security-service>
       <java-config/>
       <network-config>

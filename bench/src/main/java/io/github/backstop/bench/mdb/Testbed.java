@@ -17,33 +17,6 @@ import java.util.concurrent.TimeUnit;
 /** Both brokers in this JVM, each behind a proxy, and a Payara Micro that receives from them. */
 final class Testbed implements AutoCloseable {
 
-    private static final String BACKSTOP = """
-            create-resource-adapter-config --property hostName=127.0.0.1:port=%d:queueWatchInterval=0 backstop
-            deploy "%s"
-            create-connector-connection-pool --raname backstop --connectiondefinition jakarta.jms.ConnectionFactory \
-            --transactionsupport XATransaction --steadypoolsize 0 replies
-            create-connector-resource --poolname replies jms/replies
-            create-connector-connection-pool --raname backstop --connectiondefinition jakarta.jms.ConnectionFactory \
-            --transactionsupport XATransaction --steadypoolsize 0 --property producerCacheSize=8 caching
-            create-connector-resource --poolname caching jms/caching
-            create-connector-connection-pool --raname backstop --connectiondefinition jakarta.jms.ConnectionFactory \
-            --transactionsupport XATransaction --steadypoolsize 0 --maxpoolsize 250 large
-            create-connector-resource --poolname large jms/large
-            create-connector-connection-pool --raname backstop --connectiondefinition jakarta.jms.ConnectionFactory \
-            --transactionsupport XATransaction --steadypoolsize 0 --maxpoolsize 250 other
-            create-connector-resource --poolname other jms/other
-            create-jdbc-connection-pool --datasourceclassname org.h2.jdbcx.JdbcDataSource \
-            --restype javax.sql.XADataSource --property url=jdbc\\:h2\\:mem\\:rows;DB_CLOSE_DELAY\\=-1 rows
-            create-jdbc-resource --connectionpoolid rows jdbc/rows
-            """;
-    private static final String ACTIVEMQ = """
-            create-resource-adapter-config --property ServerUrl=tcp\\://127.0.0.1\\:%d activemq
-            deploy "%s"
-            create-connector-connection-pool --raname activemq --connectiondefinition jakarta.jms.ConnectionFactory \
-            --transactionsupport XATransaction --steadypoolsize 0 activemq-replies
-            create-connector-resource --poolname activemq-replies jms/activemq
-            """;
-
     final EmbeddedQueueManager queueManager = EmbeddedQueueManager.named("BENCH").start();
     final LatencyProxy mqProxy = new LatencyProxy(queueManager.port());
     final PayaraMicro server;
@@ -68,9 +41,9 @@ final class Testbed implements AutoCloseable {
                 + ") MAXDEPTH(999999999) BOTHRESH(" + (receiver.retries() ? 0 : 3) + ") BOQNAME(BACKOUT)"));
         Path directory = Files.createTempDirectory(Files.createDirectories(logs), "payara");
         BeanArchive.write(directory.resolve("beans.war"), receivers, MeteredBean.class);
-        String commands = BACKSTOP.formatted(mqProxy.port(), adapter);
+        String commands = backstopCommands(mqProxy.port(), adapter);
         if (receivers.stream().anyMatch(receiver -> receiver.kind() == Receiver.Kind.ACTIVEMQ)) {
-            commands += ACTIVEMQ.formatted(activeMqProxy.port(), PayaraMicro.ARCHIVES.resolve("activemq.rar"));
+            commands += activeMqCommands(activeMqProxy.port(), PayaraMicro.ARCHIVES.resolve("activemq.rar"));
         }
         if (console) {
             commands += "deploy \"" + PayaraMicro.ARCHIVES.resolve("backstop-console.war") + "\"\n";
@@ -127,5 +100,37 @@ final class Testbed implements AutoCloseable {
         } catch (Exception e) {
             throw new IOException(e);
         }
+    }
+
+    private static String backstopCommands(int port, Path adapter) {
+        return """
+            create-resource-adapter-config --property hostName=127.0.0.1:port=%d:queueWatchInterval=0 backstop
+            deploy "%s"
+            create-connector-connection-pool --raname backstop --connectiondefinition jakarta.jms.ConnectionFactory \
+            --transactionsupport XATransaction --steadypoolsize 0 replies
+            create-connector-resource --poolname replies jms/replies
+            create-connector-connection-pool --raname backstop --connectiondefinition jakarta.jms.ConnectionFactory \
+            --transactionsupport XATransaction --steadypoolsize 0 --property producerCacheSize=8 caching
+            create-connector-resource --poolname caching jms/caching
+            create-connector-connection-pool --raname backstop --connectiondefinition jakarta.jms.ConnectionFactory \
+            --transactionsupport XATransaction --steadypoolsize 0 --maxpoolsize 250 large
+            create-connector-resource --poolname large jms/large
+            create-connector-connection-pool --raname backstop --connectiondefinition jakarta.jms.ConnectionFactory \
+            --transactionsupport XATransaction --steadypoolsize 0 --maxpoolsize 250 other
+            create-connector-resource --poolname other jms/other
+            create-jdbc-connection-pool --datasourceclassname org.h2.jdbcx.JdbcDataSource \
+            --restype javax.sql.XADataSource --property url=jdbc\\:h2\\:mem\\:rows;DB_CLOSE_DELAY\\=-1 rows
+            create-jdbc-resource --connectionpoolid rows jdbc/rows
+            """.formatted(port, adapter);
+    }
+
+    private static String activeMqCommands(int port, Path adapter) {
+        return """
+            create-resource-adapter-config --property ServerUrl=tcp\\://127.0.0.1\\:%d activemq
+            deploy "%s"
+            create-connector-connection-pool --raname activemq --connectiondefinition jakarta.jms.ConnectionFactory \
+            --transactionsupport XATransaction --steadypoolsize 0 activemq-replies
+            create-connector-resource --poolname activemq-replies jms/activemq
+            """.formatted(port, adapter);
     }
 }

@@ -51,8 +51,11 @@ final class TopicRows {
         this.connections = connections;
     }
 
-    /** DISPLAY PUBSUB: the engine runs; nothing reads the queues of queued publish/subscribe, as with COMPAT. */
-    /** @param mode PSMODE, in whose order the states are */
+    /**
+     * DISPLAY PUBSUB: the engine runs; nothing reads the queues of queued publish/subscribe, as with COMPAT.
+     *
+     * @param mode PSMODE, in whose order the states are
+     */
     List<Row> publishSubscribe(String queueManager, int mode) {
         return List.of(new Row().head(Field.choice("TYPE", 1314, Map.of("LOCAL", LOCAL)), LOCAL)
                 .head(Field.plain("QMNAME", 2015), queueManager)

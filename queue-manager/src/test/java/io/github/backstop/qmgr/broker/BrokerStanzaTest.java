@@ -63,7 +63,7 @@ class BrokerStanzaTest {
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', value = {
+    @CsvSource(delimiter = '|', quoteCharacter = '"', value = {
         "MaxMsgRetryCount=-1              | MaxMsgRetryCount=-1 is not allowed; allowed: 0 to 999999999",
         "MaxMsgRetryCount=1000000000      | MaxMsgRetryCount=1000000000 is not allowed; allowed: 0 to 999999999",
         "OpenCacheSize=many               | OpenCacheSize=many is not allowed; allowed: 0 to 999999999",

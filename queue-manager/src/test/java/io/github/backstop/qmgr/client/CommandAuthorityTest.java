@@ -269,7 +269,7 @@ class CommandAuthorityTest {
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', value = {
+    @CsvSource(delimiter = '|', quoteCharacter = '"', value = {
         "ALTER QLOCAL(C.OLD) MAXDEPTH(7) | 'C.OLD') OBJTYPE(QUEUE) | CHG | AMQ8008I",
         "DISPLAY QLOCAL(C.OLD)           | 'C.OLD') OBJTYPE(QUEUE) | DSP | AMQ8409I",
         "CLEAR QLOCAL(C.OLD)             | 'C.OLD') OBJTYPE(QUEUE) | CLR | AMQ8022I",

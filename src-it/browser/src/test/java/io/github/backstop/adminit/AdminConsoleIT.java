@@ -75,9 +75,9 @@ class AdminConsoleIT {
     private static Path buildTheExample(Path directory) throws Exception {
         Path log = directory.resolve("build.log");
         new Program(log, Map.of(), "cp", "-r", Path.of("../../examples/billing").toAbsolutePath(), ".").awaitSuccess();
-        new Program(log, Map.of("MAVEN_OPTS", JvmOptions.QUICK_START), "mvn", "-B", "-f", "billing", "package",
-                "-DskipTests", "-pl", "ear", "-am", "-Dmaven.repo.local=" + System.getProperty("localRepository"))
-                .awaitSuccess();
+        new Program(log, Map.of("MAVEN_OPTS", JvmOptions.QUICK_START, "JAVA_HOME", Program.JDK_25.toString()), "mvn",
+                "-B", "-f", "billing", "package", "-DskipTests", "-pl", "ear", "-am",
+                "-Dmaven.repo.local=" + System.getProperty("localRepository")).awaitSuccess();
         return directory.resolve("billing/ear/target/billing.ear");
     }
 

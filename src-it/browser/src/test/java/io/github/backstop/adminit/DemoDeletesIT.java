@@ -47,7 +47,7 @@ class DemoDeletesIT {
     static void playTheDemoAndLogIn() throws Exception {
         Path work = Files.createTempDirectory(Installation.TARGET, "demo");
         Path built = DEMO.resolve("target");
-        demo = new Program(work.resolve("demo.log"), Map.of(), Program.JDK.resolve("bin/java"),
+        demo = new Program(work.resolve("demo.log"), Map.of(), Program.JDK_25.resolve("bin/java"),
                 "@" + DEMO.resolve("src/main/payara/java.options"), "-Xmx768m", "-XX:TieredStopAtLevel=1",
                 "-XX:+UseSerialGC", "-Ddemo.ear=" + built.resolve("backstop-demo-sample.ear"),
                 "-Ddemo.queues=" + built.resolve("queues"), "-Ddemo.work=" + work, "-Dbackstop.messages.edit=true",
@@ -174,7 +174,7 @@ class DemoDeletesIT {
     private static void stop() {
         browser.click("[data-action=stop]");
         browser.click("#confirm-yes");
-        browser.awaitCount("[data-action=start]", 1);
+        browser.awaitCount("[data-action=start]:enabled", 1);
     }
 
     private static void stopAndSend(String queue) {

@@ -45,7 +45,7 @@ final class Installation implements AutoCloseable {
         @Override
         public Installation resolveParameter(ParameterContext parameter, ExtensionContext context) {
             Installation installation = context.getRoot().getStore(ExtensionContext.Namespace.GLOBAL)
-                    .getOrComputeIfAbsent(Installation.class);
+                    .computeIfAbsent(Installation.class);
             try {
                 return installation.browser == null ? installation.start() : installation;
             } catch (Exception failed) {

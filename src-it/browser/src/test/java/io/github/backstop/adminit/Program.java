@@ -19,6 +19,7 @@ final class Program implements AutoCloseable {
 
     static final Duration PATIENCE = Duration.ofMinutes(10);
     static final Path JDK = Path.of(System.getProperty("java.home"));
+    static final Path JDK_25 = Path.of(System.getProperty("it.jdk25"));
 
     private final Process process;
     private final Path log;

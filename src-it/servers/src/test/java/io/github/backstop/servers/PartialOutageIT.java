@@ -35,6 +35,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 class PartialOutageIT {
     /** More than the usual BOTHRESH allows. */
     private static final int FAILURES = 4;
+    /** With flow, a cause that is no known outage pauses a port after twenty new messages. */
+    private static final int ENOUGH_TO_PAUSE = 24;
     private static final String QUICK = " redeliveryDelay=100";
     /** No fault of a test lasts this long. */
     private static final String PATIENT = "retryFor=900 outagePause=30" + QUICK;
@@ -157,10 +159,10 @@ class PartialOutageIT {
             service.answer(() -> Answer.MAINTENANCE_PAGE);
             changed.answer(() -> new Answer(HttpURLConnection.HTTP_OK, "{\"rate\":\"one\"}"));
             shop.database.execute("alter table invoice add column tax integer not null");
-            shop.send("PAGE", 16, i -> "json " + service.url());
-            shop.send("PAGE.ORDERED", 16, i -> "json " + service.url());
-            shop.send("CAST", 16, i -> "json " + changed.url());
-            shop.send("COLUMN", 16, i -> "invoice");
+            shop.send("PAGE", ENOUGH_TO_PAUSE, i -> "json " + service.url());
+            shop.send("PAGE.ORDERED", ENOUGH_TO_PAUSE, i -> "json " + service.url());
+            shop.send("CAST", ENOUGH_TO_PAUSE, i -> "json " + changed.url());
+            shop.send("COLUMN", ENOUGH_TO_PAUSE, i -> "invoice");
 
             Map.of("PAGE", "JsonParsingException", "PAGE.ORDERED", "JsonParsingException", "CAST", "ClassCastException",
                     "COLUMN", "not-null constraint").forEach((port, cause) ->

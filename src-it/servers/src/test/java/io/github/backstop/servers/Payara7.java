@@ -1,25 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.servers;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import java.nio.file.Path;
 
-/** Payara 7 as Micro, in which form Maven Central has it. */
+/** Payara 7, which Maven Central has as Micro and embedded. */
 final class Payara7 {
-    private static final int OLDEST_JAVA = 21;
-
     private Payara7() { }
 
     static Path jar() {
         return Site.server("payara7-micro.jar");
     }
 
-    /** The tests themselves may run on JDK 17. */
+    /** It needs Java 21 or later, and the tests themselves run on 17. */
     static Path java() {
-        String home = Runtime.version().feature() >= OLDEST_JAVA ? System.getProperty("java.home")
-                : System.getenv("JAVA25_HOME");
-        assertThat(home).as("Payara 7 needs JDK 21 or later: set JAVA25_HOME").isNotNull();
-        return Path.of(home, "bin", "java");
+        return Path.of(System.getProperty("servers.jdk25"), "bin", "java");
     }
 }

@@ -29,7 +29,7 @@ final class PayaraEmbedded implements Server {
 
     @Override
     public ServerProcess start(Site site) {
-        return start(site, Site.server("payara-embedded.jar") + ":" + TESTS.toAbsolutePath(), DOMAIN,
+        return start(site, Payara7.java(), Site.server("payara-embedded.jar") + ":" + TESTS.toAbsolutePath(), DOMAIN,
                 site.guide("payara/first-port.asadmin", "first-port.asadmin"), FreePorts.one());
     }
 
@@ -39,16 +39,17 @@ final class PayaraEmbedded implements Server {
         // With all the tests on its class path, the server would not load an application's classes from its archive.
         Path main = new Archive().classes("", PayaraEmbedded.class, Server.class, Site.class, ServerProcess.class)
                 .write(site.directory().resolve("main.jar"));
-        return start(site, Site.server("glassfish-embedded.jar") + ":" + main + ":" + String.join(":", libraries),
-                DOMAIN.resolveSibling("glassfish-domain.xml"), commands, httpPort,
+        return start(site, Path.of(System.getProperty("java.home"), "bin", "java"),
+                Site.server("glassfish-embedded.jar") + ":" + main + ":" + String.join(":", libraries),
+                Path.of("src/test/resources/glassfish-domain.xml"), commands, httpPort,
                 "-Dorg.jboss.weld.bootstrap.concurrentDeployment=false",
                 "-Dorg.jboss.weld.bootstrap.preloaderThreadPoolSize=0");
     }
 
-    private static ServerProcess start(Site site, String jars, Path domain, Path commands, int httpPort,
+    private static ServerProcess start(Site site, Path jvm, String jars, Path domain, Path commands, int httpPort,
                                        String... options) {
-        Stream<Object> java = Stream.concat(Stream.of(Path.of(System.getProperty("java.home"), "bin", "java"),
-                "-Dbackstop.http.port=" + httpPort, "-Dbackstop.iiop.port=" + FreePorts.one()), Stream.of(options));
+        Stream<Object> java = Stream.concat(Stream.of(jvm, "-Dbackstop.http.port=" + httpPort,
+                "-Dbackstop.iiop.port=" + FreePorts.one()), Stream.of(options));
         Stream<Object> opened = OPENED.stream().map(name -> "--add-opens=" + name + "=ALL-UNNAMED");
         Stream<Object> program = Stream.of("-cp", jars,
                 PayaraEmbedded.class.getName(), domain.toAbsolutePath().normalize(), commands);
@@ -58,7 +59,8 @@ final class PayaraEmbedded implements Server {
 
     public static void main(String[] domainAndCommands) throws Exception {
         GlassFishProperties properties = new GlassFishProperties();
-        properties.setConfigFileURI(Path.of(domainAndCommands[0]).toUri().toString());
+        properties.setProperty("org.glassfish.embeddable.configFileURI",
+                Path.of(domainAndCommands[0]).toUri().toString());
         GlassFish server = GlassFishRuntime.bootstrap().newGlassFish(properties);
         server.start();
         for (String line : Files.readAllLines(Path.of(domainAndCommands[1]))) {

@@ -109,7 +109,8 @@ class PayaraMySqlIT {
     }
 
     private void theWaitShows() throws Exception {
-        awaitNotification("firing", WAITING, "to go on without it, delete", "XAER_RMERR");
+        awaitNotification("firing", WAITING, "to go on without it, delete", "SQLException [SQL state XAE03");
+        assertThat(notifications).noneMatch(body -> body.contains("XAER_RMERR"));
         assertThat(console.attempt("show LP.ORDERS").out()).contains(WAITING, "recovery grants", "XAER_RMERR");
         assertThat(console.get("port?name=LP.ORDERS").body()).contains(WAITING);
         assertThat(console.attempt("check").out()).contains("ERROR RECOVERY_WAITS, database shop",

@@ -75,5 +75,6 @@ class WildFlyRecoveryGuardIT extends RecoveryGuardContract {
         killAt(Step.COMMIT, false, "jdbc/shop jms/replies prepared");
         killInACommit("jms/replies committed in one phase");
         assertThat(server.output()).doesNotContain("BSTP0454W", "BSTP0455E", "BSTP2100W");
+        assertThat(server.output()).as("a read of the management model during the boot").doesNotContain("WFLYCTL0013");
     }
 }

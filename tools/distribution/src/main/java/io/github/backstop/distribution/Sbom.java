@@ -92,7 +92,7 @@ final class Sbom {
         LicenseChoice choice = new LicenseChoice();
         License licence = new License();
         if (terms.spdxIds().size() > 1) {
-            choice.setExpression(new Expression(terms.licence()));
+            choice.addExpression(new Expression(terms.licence()));
             return choice;
         } else if (terms.isSpdx()) {
             licence.setId(terms.licence());

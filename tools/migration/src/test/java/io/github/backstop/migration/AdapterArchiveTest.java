@@ -26,6 +26,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -110,6 +111,7 @@ class AdapterArchiveTest {
 
     @ParameterizedTest
     @EnumSource(names = {"GLASSFISH", "OLDER_ANNOTATION"}, mode = EnumSource.Mode.EXCLUDE)
+    @Tag("slow")
     void failuresAreTreatedAsBesideAConfigurationThatOverridesNothing(BeanStyle style) throws Exception {
         Random random = new Random(style.name().hashCode());
         for (int round = 0; round < 25; round++) {
@@ -193,6 +195,7 @@ class AdapterArchiveTest {
 
     @ParameterizedTest
     @EnumSource
+    @Tag("slow")
     void anAddressOrAQueueInAnExpressionBecomesAVariable(BeanStyle style) throws IOException {
         for (String properties : List.of("destination=IN " + ADDRESS, "destination=${in} port=${env.PORT:1415}",
                 "destination=${in} useJNDI=true connectionNameList=${a}(1414),${b}(1414)",

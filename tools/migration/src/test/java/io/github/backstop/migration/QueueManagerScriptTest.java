@@ -16,6 +16,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -23,6 +24,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs production.mqsc on a queue manager that has the old server's queues. */
+@Tag("slow")
 class QueueManagerScriptTest {
     private static final String PROFILE = "--profile=production";
     private static final List<Feature> FEATURES = List.of(Feature.DELIVERY, Feature.POISON, Feature.MONITORING,

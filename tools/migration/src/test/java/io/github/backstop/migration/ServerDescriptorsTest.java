@@ -16,6 +16,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -111,6 +112,7 @@ class ServerDescriptorsTest {
     @ParameterizedTest
     @ValueSource(strings = {"ejb-jar.xml", GLASSFISH, "payara-ejb-jar.xml", "sun-ejb-jar.xml", JBOSS, "jboss.xml", IBM,
         "ibm-ejb-jar-ext.xml"})
+    @Tag("slow")
     void anInventedElementIsReportedAtEveryDepth(String file) throws Exception {
         String clean = descriptor(file, file.startsWith("ibm") ? "" : activation("messageSelector=a = 1"));
         // the copy keeps the standard descriptor and IBM's, so only the bean's entry counts there

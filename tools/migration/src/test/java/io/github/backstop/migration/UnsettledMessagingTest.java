@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -94,6 +95,7 @@ class UnsettledMessagingTest {
             openejb-jar.xml | <resource-link res-ref-name="jms/out" res-id="q"/>
             orion-ejb-jar.xml | <resource-env-ref-mapping name="jms/out" location="q"/>
             context.xml | <ResourceLink name="jms/out" global="q"/>""")
+    @Tag("slow")
     void anotherServersResourcesAndMappingsCountUnlessWebSphereBinds(String file, String text) throws Exception {
         assertThat(migrate(Sender.class, "META-INF/" + file, text)).containsPattern("BSTP0703W .*/" + file);
         assertThat(input.results()).isEqualTo(UNSETTLED);
@@ -133,6 +135,7 @@ class UnsettledMessagingTest {
     @ParameterizedTest
     @ValueSource(strings = {"first failure (maximumRetries=0 or maxSequentialDeliveryFailures=0)",
         "besides ports and references", "clientId of its old", "Liberty: see BSTP2410W", "name each bean"})
+    @Tag("slow")
     void theReportSaysWhatIsLeftToDo(String text) throws Exception {
         assertThat(migrate(Order.class, "META-INF/jboss-ejb3.xml", ejbJar("*", "messageSelector=a = 1"), EJB_JAR,
                 ejbJar("Order", "destinationType=javax.jms.Topic", "subscriptionDurability=Durable"))).contains(text);

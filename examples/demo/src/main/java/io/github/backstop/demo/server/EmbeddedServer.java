@@ -18,14 +18,12 @@ import org.glassfish.embeddable.GlassFishException;
 import org.glassfish.embeddable.GlassFishProperties;
 import org.glassfish.embeddable.GlassFishRuntime;
 
-/** Payara or GlassFish, whichever is on the class path, inside this JVM. It listens on the loopback address only. */
+/** Payara inside this JVM. It listens on the loopback address only. */
 public final class EmbeddedServer implements AutoCloseable {
 
     /** The server binds its ports late. Meanwhile the system could give a port of its own range to any connection. */
     private static final int FIRST_PORT = 8200;
     private static final int PORTS = 400;
-    private static final boolean PAYARA =
-            EmbeddedServer.class.getResource("/fish/payara/security/jacc/provider/PolicyProviderImpl.class") != null;
 
     private final GlassFishRuntime runtime;
     private final GlassFish server;
@@ -45,25 +43,13 @@ public final class EmbeddedServer implements AutoCloseable {
         System.setProperty("backstop.http.port", String.valueOf(port));
         System.setProperty("backstop.iiop.port", String.valueOf(freePort(port)));
         GlassFishProperties properties = new GlassFishProperties();
-        Path domain = copy(PAYARA ? "domain.xml" : "glassfish-domain.xml", workDirectory);
-        properties.setConfigFileURI(domain.toUri().toString());
+        Path domain = copy("domain.xml", workDirectory);
+        properties.setProperty("org.glassfish.embeddable.configFileURI", domain.toUri().toString());
         System.setProperty("java.security.auth.login.config", copy("login.conf", workDirectory).toString());
-        // GlassFish keeps its timers in Derby, which would log to the current directory
-        System.setProperty("derby.stream.error.file", workDirectory.resolve("derby.log").toString());
-        if (!PAYARA) {
-            // GlassFish 7.0 fails a deployment if two of Weld's threads load the first classes of a package at once:
-            // https://github.com/eclipse-ee4j/glassfish/issues/25616
-            System.setProperty("org.jboss.weld.bootstrap.concurrentDeployment", "false");
-            System.setProperty("org.jboss.weld.bootstrap.preloaderThreadPoolSize", "0");
-        }
         GlassFishRuntime runtime = GlassFishRuntime.bootstrap();
         GlassFish server = runtime.newGlassFish(properties);
         server.start();
         return new EmbeddedServer(runtime, server, port);
-    }
-
-    public String name() {
-        return PAYARA ? "Payara" : "GlassFish";
     }
 
     public int httpPort() {
@@ -100,7 +86,7 @@ public final class EmbeddedServer implements AutoCloseable {
 
     @Override
     public void close() throws GlassFishException {
-        // At a shutdown, GlassFish closes an EAR's class loader before it stops the adapter inside.
+        // At a shutdown, the server can close an EAR's class loader before it stops the adapter inside.
         for (String application : applications) {
             server.getDeployer().undeploy(application);
         }

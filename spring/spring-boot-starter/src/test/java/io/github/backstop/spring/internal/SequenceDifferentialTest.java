@@ -74,6 +74,7 @@ class SequenceDifferentialTest {
     private record Ledger(Container container, int sessions, List<Outcome> outcomes) { }
 
     @Test
+    @Tag("slow")
     void theKnownLossesDoNotOccur() throws Exception {
         compare(Sequences.KNOWN, List.of(Container.TRANSACTED, Container.DATABASE_MANAGER, Container.CLIENT),
                 List.of(Setup.PROFILE), List.of(3));

@@ -47,7 +47,8 @@ public final class GeneratedWork {
             case MARIADB -> List.of("set global innodb_lock_wait_timeout = 0",
                     "create function book(r int) returns int begin insert into invoice values (r); return r; end",
                     "create procedure post(r int) insert into invoice values (r)");
-            case DERBY -> List.of("call syscs_util.syscs_set_database_property('derby.locks.waitTimeout', '0')");
+            // Not 0, because Derby locks the table for a moment when it reclaims deleted rows in the background.
+            case DERBY -> List.of("call syscs_util.syscs_set_database_property('derby.locks.waitTimeout', '1')");
         });
         for (String definition : definitions) {
             database.sql(definition);

@@ -44,6 +44,7 @@ public class Relay implements AutoCloseable {
     }
 
     /** With TLS sockets it is the peer of both sides, so that a hook can read the traffic. */
+    @SuppressWarnings("this-escape") // nobody connects before the constructor has returned
     public Relay(int target, ServerSocket listener, SocketSource sockets) {
         this.target = target;
         this.listener = listener;

@@ -77,6 +77,7 @@ enum KnownElements {
                 + "matters, set its equivalent on the new server").whenCalled();
     }
 
+    @SuppressWarnings("JdkObsolete") // hitEnd tells whether a longer path could match
     private Stream<String> unknown(XmlElement parent, String prefix, Predicate<XmlElement> skipped) {
         return parent.children.stream().filter(skipped.negate()).flatMap(child -> {
             String path = prefix + child.name();
