@@ -48,6 +48,7 @@ final class Reading {
             return Outcome.nothing(ReasonCode.INCONSISTENT_BROWSE);
         }
         long now = environment.clock().millis();
+        expireMarks(now, awakened);
         StoredMessage message = earliest(find(wanted, cursor), ownPuts, wanted, cursor, now);
         if (message == null) {
             return Outcome.nothing(wanted.from() == Retrieval.From.CURSOR ? ReasonCode.NO_MSG_UNDER_CURSOR
@@ -172,7 +173,6 @@ final class Reading {
     /** The message a retrieval would give; discards expired ones on the way (rule A-10). */
     StoredMessage find(Retrieval wanted, Cursor cursor) {
         long now = environment.clock().millis();
-        messages.expireMarks(now);
         if (wanted.from() == Retrieval.From.CURSOR) {
             StoredMessage message = messages.at(cursor.at);
             return message != null && message.visibleTo(cursor) ? message : null;
@@ -224,6 +224,13 @@ final class Reading {
         }
     }
 
+    /** A call can come before the timer, which then finds no mark to end and wakes nobody. */
+    private void expireMarks(long now, List<Waiter> awakened) {
+        if (messages.expireMarks(now)) {
+            line.wakeBrowsers(awakened);
+        }
+    }
+
     private void setMarkTimer() {
         long end = messages.nextMarkEnd();
         if (end >= markTimer) {
@@ -243,9 +250,7 @@ final class Reading {
         List<Waiter> awakened = new ArrayList<>();
         synchronized (lock) {
             markTimer = StoredMessage.NEVER;
-            if (messages.expireMarks(environment.clock().millis())) {
-                line.wakeBrowsers(awakened);
-            }
+            expireMarks(environment.clock().millis(), awakened);
             setMarkTimer();
         }
         awakened.forEach(Waiter::wake);

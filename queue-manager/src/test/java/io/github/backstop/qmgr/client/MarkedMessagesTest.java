@@ -101,7 +101,8 @@ class MarkedMessagesTest {
     private AsfClient consumer(Queues queues, boolean slow) throws JMSException {
         return slow ? AsfClient.transacted(MQ.connect(), queues, text -> {
             beanIsBusy.complete(null);
-            beanMayGoOn.join();
+            // A test that fails closes the consumer first, which waits for the bean and ignores an interrupt.
+            beanMayGoOn.completeOnTimeout(null, 2 * JmsClient.PATIENCE, TimeUnit.MILLISECONDS).join();
         }) : AsfClient.transacted(MQ.connect(), queues);
     }
 

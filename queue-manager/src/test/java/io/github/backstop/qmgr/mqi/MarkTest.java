@@ -165,4 +165,18 @@ class MarkTest {
         fixture.clock.advance(Duration.ofMillis(10));
         await().untilAsserted(() -> assertThat(replies).extracting(Client::text).containsExactly("a"));
     }
+
+    @Test
+    void aWaitingBrowserIsWokenWhenAnotherCallSeesTheMarksEndBeforeTheTimer() {
+        fixture.mqsc("ALTER QMGR MARKINT(3600000)");
+        for (int i = 0; i < 3; i++) {
+            client.text(mine, BROWSE_CO_OP);
+        }
+        List<GetResult> replies = other.await(theirs, BROWSE_CO_OP, -1);
+        fixture.clock.advance(Duration.ofHours(1));
+
+        assertThat(client.text(mine, 0)).isEqualTo("a");
+
+        assertThat(replies).extracting(Client::text).containsExactly("b");
+    }
 }
