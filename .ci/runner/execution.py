@@ -21,6 +21,12 @@ def lines(file: Path) -> list[str]:
     return file.read_text(encoding="utf-8", errors="replace").splitlines()
 
 
+def hung_at(output: str) -> list[str]:
+    """Backstop's frames of the first thread that JUnit interrupted at its timeout."""
+    stack = re.search(r'^Thread (".*?").* will be interrupted\.$.*?^\1 (.*?)^$', output, re.MULTILINE | re.DOTALL)
+    return re.findall(r"io\.github\.backstop\..*\.java:\d+\)", stack[2]) if stack else []
+
+
 @dataclass(frozen=True)
 class Result:
     job: Job
@@ -84,7 +90,8 @@ class Run:
             return
         outputs = [file for depth in ("*", "*/*") for file in ROOT.glob(f"{depth}/target/*-reports/*-output.txt")]
         # A test that hung has written the stacks of all threads into its output.
-        for file in [file for file in outputs if b"PreInterruptThreadDumpPrinter" in file.read_bytes()][:3]:
+        hung = [file for file in outputs if b"PreInterruptThreadDumpPrinter" in file.read_bytes()][:3]
+        for file in hung:
             print(f"== {file}", *[line for line in lines(file) if line.strip()][-400:], sep="\n")
         for job in failed:
             print(f"== end of {self.log(job)}", *(line[:1000] for line in lines(self.log(job))[-200:]), sep="\n")
@@ -92,6 +99,10 @@ class Run:
             print(f"== failures of {job.name}")
             subprocess.run([sys.executable, ROOT / ".ci/checks/failures.py", self.log(job),
                             str(max(4, 48 // len(failed)))], check=False)
+        # Maven does not name a test that ignores the interrupt, and only the end of this output may be kept.
+        for file in hung:
+            frames = hung_at("\n".join(lines(file)))
+            print(f"== {file.name.removesuffix('-output.txt')} hung", *frames[:8], sep="\n    ")
 
     def summary(self) -> str:
         text = [f"== summary after {duration(time.monotonic() - self.start)}", *map(str, self.results)]

@@ -8,7 +8,7 @@ from fnmatch import filter as matching
 from pathlib import Path
 
 import jobs
-from execution import Run
+from execution import Run, hung_at
 from reach import GROUPS, reached_by
 from scheduler import Job, next_job
 from sources import PARTS, ROOT, TAGS, git_paths, module_tags, rows, test_classes, test_sources
@@ -93,6 +93,14 @@ class Queue(unittest.TestCase):
             run = Run(["bash", str(ROOT / ".ci/run"), "--job", "eval"], Path(logs))
             run.queue([Job("bad", "", ("false; true",), 1, 0), Job("good", "", ("true",), 1, 0)])
         self.assertEqual(["bad"], run.unpassed())
+
+    def test_a_hung_test_is_shown_by_its_own_frames(self) -> None:
+        output = ('Thread "main" prio=5 Id=3 WAITING will be interrupted.\n\n'
+                  '"main-1" prio=5 Id=9 WAITING\n\tat app//io.github.backstop.Other.run(Other.java:3)\n\n'
+                  '"main" prio=5 Id=3 WAITING\n\tat java.base/java.lang.Object.wait(Object.java:389)\n'
+                  '\tat app//io.github.backstop.ATest.closes(ATest.java:7)\n\n'
+                  '"last" prio=5 Id=4 WAITING\n\tat app//io.github.backstop.Last.run(Last.java:5)\n')
+        self.assertEqual(["io.github.backstop.ATest.closes(ATest.java:7)"], hung_at(output))
 
 
 if __name__ == "__main__":
