@@ -62,12 +62,10 @@ def error_prone(files: list[str], dependencies: str) -> list[str]:
     opens = [f"--add-opens=jdk.compiler/com.sun.tools.javac.{name}=ALL-UNNAMED" for name in JAVAC_PACKAGES]
     with tempfile.TemporaryDirectory() as classes:
         # MissingSummary: a Javadoc comment that only explains a parameter is the house style
-        # InlineFormatString, MixedMutabilityReturnType: so are named templates, and an early return of List.of()
         return findings(*JAVA, *opens, "com.sun.tools.javac.Main", "--release", "17", "-proc:none", "-Werror",
                         "-Xlint:all,-processing,-serial,-options,-path,-classfile,-try", "-XDcompilePolicy=simple",
                         "--should-stop=ifError=FLOW", "-processorpath", tool("error-prone"),
-                        "-Xplugin:ErrorProne -Xep:MissingSummary:OFF -Xep:InlineFormatString:OFF "
-                        "-Xep:MixedMutabilityReturnType:OFF", "-cp", dependencies, "-d", classes, *files)
+                        "-Xplugin:ErrorProne -Xep:MissingSummary:OFF", "-cp", dependencies, "-d", classes, *files)
 
 
 def main() -> None:

@@ -23,23 +23,6 @@ import java.util.stream.IntStream;
 /** A queue manager, a PostgreSQL instance behind a proxy, and Payara Micros that have the console and equal ports. */
 final class FleetTestbed implements AutoCloseable {
     private static final String PASSWORD = UUID.randomUUID().toString();
-    private static final String COMMANDS = """
-            create-jdbc-connection-pool --restype javax.sql.DataSource \
-            --datasourceclassname org.postgresql.ds.PGSimpleDataSource --steadypoolsize 2 --isconnectvalidatereq=true \
-            --validationmethod table --validationtablename pg_am \
-            --property serverName=127.0.0.1:portNumber=%d:databaseName=postgres:user=%s:password=%s journal
-            create-jdbc-resource --connectionpoolid journal jdbc/journal
-            create-resource-adapter-config --property hostName=127.0.0.1:port=%d backstop
-            deploy "%s"
-            deploy --contextroot backstop "%s"
-            deploy beans.war
-            """;
-    /** Healthy ports never call the webhook, but with one the console looks for troubles. */
-    private static final String PROPERTIES = """
-            backstop.journal.dataSource=jdbc/journal
-            backstop.journal.serverName=server%d
-            backstop.webhook.url=http://127.0.0.1:%d/
-            """;
 
     private final EmbeddedQueueManager queueManager = EmbeddedQueueManager.named("BENCH").start();
     private final DatabaseServer postgres = DatabaseProduct.POSTGRESQL.create();
@@ -62,12 +45,26 @@ final class FleetTestbed implements AutoCloseable {
     PayaraMicro addServer(Path archives) throws IOException {
         Path directory = Files.createTempDirectory(logs, "payara");
         BeanArchive.write(directory.resolve("beans.war"), ports, EmptyBean.class);
-        Files.writeString(directory.resolve("system.properties"),
-                PROPERTIES.formatted(servers.size(), FreePorts.one()));
+        // Healthy ports never call the webhook, but with one the console looks for troubles.
+        Files.writeString(directory.resolve("system.properties"), """
+                backstop.journal.dataSource=jdbc/journal
+                backstop.journal.serverName=server%d
+                backstop.webhook.url=http://127.0.0.1:%d/
+                """.formatted(servers.size(), FreePorts.one()));
         Files.writeString(directory.resolve("password"), "AS_ADMIN_USERPASSWORD=" + PASSWORD);
         Files.writeString(directory.resolve("user.asadmin"),
                 "create-file-user --passwordfile password --groups backstop-operator operator");
-        String commands = COMMANDS.formatted(proxy.port(), DatabaseServer.USER, DatabaseServer.PASSWORD,
+        String commands = """
+                create-jdbc-connection-pool --restype javax.sql.DataSource \
+                --datasourceclassname org.postgresql.ds.PGSimpleDataSource --steadypoolsize 2 \
+                --isconnectvalidatereq=true --validationmethod table --validationtablename pg_am \
+                --property serverName=127.0.0.1:portNumber=%d:databaseName=postgres:user=%s:password=%s journal
+                create-jdbc-resource --connectionpoolid journal jdbc/journal
+                create-resource-adapter-config --property hostName=127.0.0.1:port=%d backstop
+                deploy "%s"
+                deploy --contextroot backstop "%s"
+                deploy beans.war
+                """.formatted(proxy.port(), DatabaseServer.USER, DatabaseServer.PASSWORD,
                 queueManager.port(), archives.resolve("backstop.rar"), archives.resolve("backstop-console.war"));
         PayaraMicro server = new PayaraMicro(directory, commands, "--systemproperties", "system.properties",
                 "--addlibs", DatabaseServer.jarOf("org.postgresql.Driver").toString(),

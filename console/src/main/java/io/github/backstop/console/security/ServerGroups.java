@@ -82,7 +82,7 @@ final class ServerGroups {
                             .forEach(id -> groups.add(id.substring(prefix.length())));
                 }
             }
-            return groups;
+            return List.copyOf(groups);
         } catch (ReflectiveOperationException anotherServer) {
             return List.of();
         }

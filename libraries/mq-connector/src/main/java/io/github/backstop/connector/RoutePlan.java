@@ -95,7 +95,7 @@ record RoutePlan(List<Route> routes, Optional<Duration> limit, int tries) {
             warnOnce(url, "a copy cannot be written to java.io.tmpdir (" + e + ")");
             return List.of();
         }
-        return routes;
+        return List.copyOf(routes);
     }
 
     private static void warnOnce(URL url, String reason) {

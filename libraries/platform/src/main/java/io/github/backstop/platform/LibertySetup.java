@@ -100,7 +100,7 @@ final class LibertySetup {
             for (Object configuration : matches) {
                 all.add(texts((Dictionary<?, ?>) properties.invoke(configuration)));
             }
-            return all;
+            return List.copyOf(all);
         } finally {
             contexts.getMethod("ungetService", references).invoke(context, reference);
         }

@@ -47,7 +47,7 @@ final class PayaraPoolMistakes {
         } else if (className.equals(JdbcPool.BACKSTOP_POSTGRESQL)) {
             dropped(type, properties, "correct the name, or move the property into the URL").ifPresent(found::add);
         }
-        return found;
+        return List.copyOf(found);
     }
 
     private static Optional<Mistake> dropped(Class<?> type, PayaraProperties properties, String remedy) {

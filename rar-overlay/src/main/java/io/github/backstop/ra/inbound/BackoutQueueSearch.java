@@ -118,7 +118,7 @@ final class BackoutQueueSearch {
                 }
             }
             examined = newest;
-            return ids;
+            return List.copyOf(ids);
         } finally {
             manager.disconnect();
         }

@@ -54,7 +54,7 @@ final class OtherMembers {
             return scanned;
         });
         holders = foundAt;
-        return found;
+        return List.copyOf(found);
     }
 
     private Optional<List<Xid>> list(String qmid) {

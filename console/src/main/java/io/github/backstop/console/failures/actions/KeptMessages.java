@@ -27,10 +27,10 @@ public final class KeptMessages implements TrashContents {
     /** A job's queue differs from the port's if the setting has changed, or is another on the job's server. */
     @Override
     public List<String> queuesOf(PortQueues port) {
-        List<String> queues = new ArrayList<>();
         if (port.route().wrapped()) {
-            return queues;
+            return List.of();
         }
+        List<String> queues = new ArrayList<>();
         try {
             queues.add(TrashQueues.name(port));
         } catch (NoTrashException none) {

@@ -52,7 +52,7 @@ public record ChannelNeed(Collection<List<ChannelUse>> servers) {
                     + " by default, and " + describe(limits), "make sure that MaxChannels and MaxActiveChannels in "
                     + "the Channels stanza of qm.ini leave room for " + all + " beside all other channels"));
         }
-        return found;
+        return List.copyOf(found);
     }
 
     private Finding tooSmall(String subject, ChannelLimits limits, String limit, String remedy) {

@@ -56,7 +56,7 @@ public final class PortFindings {
         }
         situation.impliedOrder().ifPresent(order ->
                 found.add(Rule.ORDER_IMPLIED.of(subject, order.cost(), order.remedy())));
-        return found;
+        return List.copyOf(found);
     }
 
     /** Returns whether a finding is mended by {@link #SET_PROFILE}, whatever particulars its remedy adds. */

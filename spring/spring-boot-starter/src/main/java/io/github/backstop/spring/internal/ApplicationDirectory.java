@@ -91,7 +91,7 @@ final class ApplicationDirectory {
                 }
             }
         }
-        return found;
+        return List.copyOf(found);
     }
 
     private static void copy(Path file, Path to) throws IOException {

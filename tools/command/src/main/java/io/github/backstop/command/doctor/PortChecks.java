@@ -99,6 +99,6 @@ record PortChecks(MQQueueManager manager, Map<String, String> given, AuthorityCh
         } else if (!target.equals(name)) {
             found.add(Finding.ok(subject, "it takes no puts, so messages are put back on " + target));
         }
-        return found;
+        return List.copyOf(found);
     }
 }

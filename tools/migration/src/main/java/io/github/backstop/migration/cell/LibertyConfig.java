@@ -184,7 +184,7 @@ final class LibertyConfig {
                 }
             }
         }
-        return found;
+        return List.copyOf(found);
     }
 
     private static int size(XmlElement element) {

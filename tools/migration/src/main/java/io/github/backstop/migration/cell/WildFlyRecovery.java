@@ -30,7 +30,7 @@ final class WildFlyRecovery {
                 gaps.add(note(resource, "this factory; give it recovery-username and recovery-password"));
             }
         }
-        return gaps;
+        return List.copyOf(gaps);
     }
 
     private static boolean hasLogin(Entry factory) {

@@ -14,6 +14,7 @@ import java.security.DigestInputStream;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -122,7 +123,7 @@ final class ServerDirectory implements AutoCloseable {
             Map<String, String> checksums = new TreeMap<>();
             record.keySet().stream().filter(ServerDirectory::isInside)
                     .forEach(name -> checksums.put(name, record.getString(name)));
-            return checksums;
+            return Collections.unmodifiableMap(checksums);
         } catch (JSONException damaged) {
             return Map.of();
         }
