@@ -16,6 +16,14 @@ on:
 permissions:
   contents: read
 
+defaults:
+  run:
+    shell: bash
+
+env:
+  # The runners' own Maven may be older than the build requires.
+  MAVEN_VERSION: 3.10.3
+
 jobs:
   verify:
     strategy:
@@ -32,7 +40,8 @@ jobs:
           distribution: temurin
           java-version: 25
           cache: maven
-      - run: mvn -B -ntp verify
+      - run: mvn -B -ntp -N wrapper:3.3.4:wrapper "-Dmaven=$MAVEN_VERSION"
+      - run: ./mvnw -B -ntp verify
 
   acceptance:
     if: github.event_name == 'workflow_dispatch'
@@ -53,16 +62,17 @@ jobs:
           distribution: temurin
           java-version: 25
           cache: maven
+      - run: mvn -B -ntp -N wrapper:3.3.4:wrapper "-Dmaven=$MAVEN_VERSION"
       - name: Choose a password
         run: |
           password=$(openssl rand -hex 6)
           echo "::add-mask::$password"
           echo "MQ_PASSWORD=$password" >> "$GITHUB_ENV"
       - name: Download IBM's adapter
-        run: mvn -B -ntp -Pibm-adapter -pl tools/rar-builder dependency:copy@ibm-rar
+        run: ./mvnw -B -ntp -Pibm-adapter -pl tools/rar-builder dependency:copy@ibm-rar
       - run: docker compose up --wait
       - run: >-
-          mvn -B -ntp -Pacceptance -pl src-it/acceptance -am
+          ./mvnw -B -ntp -Pacceptance -pl src-it/acceptance -am
           "-Dibm.rar=$PWD/tools/rar-builder/target/rars/wmq.jakarta.jmsra.rar"
       - name: Show the report
         if: ${{ !cancelled() && hashFiles('src-it/acceptance/target/report.txt') != '' }}
@@ -82,4 +92,5 @@ jobs:
           distribution: temurin
           java-version: 25
           cache: maven
-      - run: mvn -B -ntp -Pibm-adapter verify
+      - run: mvn -B -ntp -N wrapper:3.3.4:wrapper "-Dmaven=$MAVEN_VERSION"
+      - run: ./mvnw -B -ntp -Pibm-adapter verify
