@@ -42,7 +42,14 @@ class IndexAgreementTest extends Incident {
     }
 
     @ParameterizedTest
-    @CsvSource({"PRIORITY, 12", "FIFO, 12", "PRIORITY, 110", "FIFO, 110"})
+    @Tag("console")
+    @CsvSource({"PRIORITY, 110", "FIFO, 110"})
+    void aDeepListFollowsRandomReplacements(String sequence, int depth) throws Exception {
+        theListFollowsRandomReplacements(sequence, depth);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"PRIORITY, 12", "FIFO, 12"})
     void theListFollowsRandomReplacements(String sequence, int depth) throws Exception {
         queueManager.mqsc("ALTER QLOCAL(BOQ) MSGDLVSQ(" + sequence + ")");
         stoppedPort("ORDERS");

@@ -41,6 +41,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -48,6 +49,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Every body starts with a random text, which the beans repeat in their exceptions and reasons. */
@@ -88,6 +90,7 @@ class PlantedTextTest extends Incident {
     }
 
     @Test
+    @Timeout(value = 20, unit = TimeUnit.MINUTES) // it computes for minutes beside three servers
     void withoutAPrivacyFileOnlyOperatorsGetIt() throws Exception {
         System.setProperty(EDIT, "true");
         stopThreePorts();

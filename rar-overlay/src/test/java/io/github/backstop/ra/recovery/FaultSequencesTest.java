@@ -71,7 +71,7 @@ class FaultSequencesTest {
     }
 
     /** It takes an outage, a full disk and a restart to lose a decision that is saved only once. */
-    @Tag("slow")
+    @Tag("recovery")
     @ParameterizedTest
     @EnumSource(names = {"BROKER_AND_DATABASE", "BROKER_AND_MQ"})
     void threeFaultsAtOneCompleter(Resources resources) throws Exception {
@@ -85,7 +85,7 @@ class FaultSequencesTest {
         searchWithOneTransaction(4, resources);
     }
 
-    @Tag("slow")
+    @Tag("recovery")
     @Test
     void twoTransactionsAtOneDatabase() throws Exception {
         twoTransactions(2, Server.PAYARA, Resources.BROKER_AND_DATABASE);

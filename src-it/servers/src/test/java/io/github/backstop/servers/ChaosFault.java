@@ -96,6 +96,13 @@ record ChaosFault(Kind kind, Step step, boolean reply) {
         return changed;
     }
 
+    /** Leaves out each fault after the first that restarts the server, because a start takes long. */
+    static List<ChaosFault> withOneRestart(List<ChaosFault> plan) {
+        List<ChaosFault> shorter = new ArrayList<>(plan);
+        shorter.removeAll(plan.stream().filter(ChaosFault::restartsServer).skip(1).toList());
+        return shorter;
+    }
+
     /** Just these faults, in this order. Each is a kind, at commit or at the step after a colon. */
     static List<ChaosFault> named(String faults) {
         return Stream.of(faults.split(",")).map(fault -> fault.split(":")).map(fault -> new ChaosFault(
@@ -123,6 +130,14 @@ record ChaosFault(Kind kind, Step step, boolean reply) {
     boolean stopsDatabase() {
         return kind == Kind.DATABASE_RESTART || kind == Kind.DATABASE_CRASH
                 || kind == Kind.DATABASE_RESTART_AND_SERVER_KILL || kind == Kind.POWER_LOSS;
+    }
+
+    private boolean restartsServer() {
+        return switch (kind) {
+            case SERVER_KILL, SERVER_KILL_AND_OUTAGE, SERVER_SIGTERM, SERVER_STOP, BOTH_KILLED,
+                    DATABASE_RESTART_AND_SERVER_KILL, POWER_LOSS, LONG_RECOVERY_WAIT -> true;
+            default -> false;
+        };
     }
 
     /** Whether an administrator ends the beans, which takes longer than an XA call can be held. */

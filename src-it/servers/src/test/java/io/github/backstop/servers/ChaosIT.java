@@ -52,8 +52,11 @@ class ChaosIT {
         List<ChaosFault> plan = named == null ? ChaosFault.plan(name, ports, faults, SEED) : ChaosFault.named(named);
         DatabaseProduct database = DatabaseProduct.valueOf(System.getProperty("chaos.database", "derby")
                 .toUpperCase(Locale.ROOT));
-        run(name, name, ChaosPool.of(database), ports,
-                named == null && database == DatabaseProduct.DERBY ? ChaosFault.endingAtDatabase(plan) : plan, SEED);
+        if (named == null && database == DatabaseProduct.DERBY) {
+            plan = ChaosFault.endingAtDatabase(plan);
+        }
+        boolean gate = named == null && System.getProperty("chaos") == null;
+        run(name, name, ChaosPool.of(database), ports, gate ? ChaosFault.withOneRestart(plan) : plan, SEED);
     }
 
     static void runDatabaseFaults(String name, DatabaseProduct database) throws Exception {

@@ -16,11 +16,13 @@ import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** A transaction's callbacks send through resource references, which the table of beans does not use. */
+@Tag("beans")
 class PayaraCallbacksIT {
 
     private static final String MAPPED = "MAPPED";
