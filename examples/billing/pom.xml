@@ -23,7 +23,7 @@
       <dependency>
         <groupId>io.github.backstop</groupId>
         <artifactId>backstop-bom</artifactId>
-        <version>0.14.0</version>
+        <version>0.15.0</version>
         <type>pom</type>
         <scope>import</scope>
       </dependency>

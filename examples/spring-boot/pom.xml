@@ -13,7 +13,7 @@
     <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <spring-boot.version>4.2.1</spring-boot.version>
-    <backstop.version>0.14.0</backstop.version>
+    <backstop.version>0.15.0</backstop.version>
     <postgresql.version>42.7.15</postgresql.version>
     <excludedGroups>spring</excludedGroups>
   </properties>
