@@ -176,7 +176,7 @@ public record PortCheck(ListenerPort port, ActivationConfig config, Supplier<Lis
         if (config.nonAsfTimeout().isPresent()) {
             return Consumer.NON_ASF;
         } else if (port.consumer().isEmpty() && config.subscription().isEmpty()) {
-            return Consumer.expected(settings, transacted.getAsBoolean());
+            return Consumer.expected(settings, transacted.getAsBoolean(), port.outages().mode().clientsRule());
         }
         return port.consumer().equals(MarkingConsumer.NAME) ? Consumer.BACKSTOP : Consumer.IBM;
     }

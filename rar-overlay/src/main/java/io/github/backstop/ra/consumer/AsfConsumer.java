@@ -5,11 +5,15 @@ import com.ibm.mq.MQException;
 import com.ibm.mq.constants.CMQC;
 import com.ibm.mq.jakarta.jms.MQDestination;
 import com.ibm.msg.client.jakarta.wmq.WMQConstants;
+import io.github.backstop.port.rules.ConsumerChoice;
+import io.github.backstop.port.verdict.EngineChoice;
+import io.github.backstop.port.verdict.RequeueRule;
 import io.github.backstop.ra.inbound.ConsumerType;
 import io.github.backstop.ra.inbound.DeliveryLoop;
 import io.github.backstop.ra.inbound.DescriptorBrowser;
 import io.github.backstop.ra.inbound.Finder;
 import io.github.backstop.ra.inbound.JmsLookup;
+import io.github.backstop.ra.inbound.PortQueue;
 import io.github.backstop.ra.inbound.PortTopic;
 import io.github.backstop.ra.inbound.QueueAccess;
 import io.github.backstop.ra.support.AdapterMessage;
@@ -17,6 +21,7 @@ import jakarta.jms.JMSException;
 import jakarta.jms.Session;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 
 /** Consumes through IBM's connection consumer: the application server facilities of Jakarta Messaging. */
 public record AsfConsumer(boolean receivesDirectly) implements ConsumerType {
@@ -30,6 +35,27 @@ public record AsfConsumer(boolean receivesDirectly) implements ConsumerType {
     @Override
     public boolean loadsSessions() {
         return true;
+    }
+
+    /**
+     * Gives way to the port's own consumer where this one would move messages before the port can. That one cannot
+     * serve several sessions on an exclusive queue, and it gets messages by id.
+     */
+    @Override
+    public ConsumerType forQueue(DeliveryLoop loop, QueueAccess access, boolean xa) {
+        if (!(loop.source().destination() instanceof PortQueue queue)
+                || !EngineChoice.dependsOnQueue(loop.settings())) {
+            return this;
+        }
+        Optional<RequeueRule> rule = access.exclusive() || !access.byId() ? Optional.empty()
+                : loop.requeue().clientsRule();
+        rule.ifPresent(found -> loop.activation().learn(queue.origin().threshold(found)));
+        loop.activation().learn(new ConsumerChoice(queue.origin().queueManagerId(), rule));
+        if (rule.isEmpty() || !EngineChoice.replacesClient(loop.settings(), rule.get())) {
+            return this;
+        }
+        // Other ports' selectors matter only with messageRetention=false, which never gets this consumer.
+        return new MarkingConsumer(Optional::empty, receivesDirectly, loop.time()::millis);
     }
 
     @Override

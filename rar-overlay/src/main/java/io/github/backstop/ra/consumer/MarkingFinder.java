@@ -203,7 +203,7 @@ final class MarkingFinder implements Finder, MarkedQueue<MessageReference, Excep
     public Removal moveIfDue(MessageReference message) {
         if (!loop.requeue().holdsBack(message)) {
             return Removal.NOT_DUE;
-        } else if (mayBeUnselected(message)) {
+        } else if (mayBeUnselected(message) && !loop.lastDeliveries().contains(message)) {
             return Removal.NEEDS_SESSION;
         }
         return loop.isAdmitting() && loop.requeue().moveHeldBack(message) == MoveOutcome.MOVED ? Removal.DONE
@@ -313,12 +313,19 @@ final class MarkingFinder implements Finder, MarkedQueue<MessageReference, Excep
 
     /**
      * JMS gets the first message with an id. Where another with the same id may have to wait, the delivery count tells
-     * them apart. It is left out otherwise, because a queue manager finds a bare id in an index.
+     * them apart. It also keeps the get from a message that another session has since taken to BOTHRESH, which IBM's
+     * client would move. It is left out otherwise, because a queue manager finds a bare id in an index.
      */
     private String condition(MessageReference message, boolean behindAnother) {
         String selector = loop.source().selector();
         boolean shared = hasDelay() && (behindAnother || chooser.holdsId(message.messageId()));
-        return shared ? SharedMessageIds.withCount(message, selector) : selector;
+        return shared || mayReachThreshold(message) ? SharedMessageIds.withCount(message, selector) : selector;
+    }
+
+    private boolean mayReachThreshold(MessageReference message) {
+        boolean sessionsChoose = !hasDelay() && loop.settings().maximumSessions() > 1 && loop.direct().isEnabled();
+        int count = message.backoutCount();
+        return sessionsChoose && count > 0 && count < loop.source().queue().origin().knownThreshold();
     }
 
     /** Where selectors are faulty, a get names only the id, provided that this gives one of the port's messages. */

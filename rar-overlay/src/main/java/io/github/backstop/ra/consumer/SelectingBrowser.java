@@ -36,7 +36,8 @@ import java.util.function.Supplier;
  * threshold is therefore offered to a session too, whose get reports that. Browsing it without the selector would move
  * another consumer's message.
  *
- * <p>If failed messages wait, the JMS browser shows only new ones, or it would read all that wait in each pass.
+ * <p>If failed messages wait, the JMS browser shows only new ones, or it would read all that wait in each pass. So it
+ * does with several sessions and a BOTHRESH, or it would move a message that one of them has just rolled back.
  * {@link Arrivals} then shows each backed-out message once, and the get that follows its delay applies the selector.
  * Where sessions can receive directly, its sweep replaces the examination of each leftover.
  */
@@ -51,7 +52,7 @@ final class SelectingBrowser {
     private final DeliveryLoop loop;
     private final DescriptorBrowser marks;
     private final DescriptorBrowser leftovers;
-    private final Arrivals arrivals; // null unless failed messages wait
+    private final Arrivals arrivals; // null if the JMS browser shows backed-out messages too
     private final JmsLookup lookup;
     private final SelectorCheck check;
     /** The tokens of backed-out messages that the selector does not match. */
@@ -78,7 +79,7 @@ final class SelectingBrowser {
         this.loop = loop;
         this.marks = marks;
         leftovers = marks.another(0);
-        arrivals = loop.mode().delaysMessages() ? new Arrivals(loop, marks.another(0)) : null;
+        arrivals = showsOnlyNew(loop) ? new Arrivals(loop, marks.another(0)) : null;
         check = SelectorCheck.of(loop);
         // Not transacted, so that the client commits the moves that it makes while browsing.
         lookup = new JmsLookup(loop.connection().createSession(false, Session.AUTO_ACKNOWLEDGE),
@@ -95,6 +96,14 @@ final class SelectingBrowser {
             beginPass(); // throws again if it is the user's selector that is invalid
             check.refused(JmsLookup.below(1, null));
         }
+    }
+
+    private static boolean showsOnlyNew(DeliveryLoop loop) throws JMSException {
+        if (loop.mode().delaysMessages()) {
+            return true;
+        }
+        return loop.settings().maximumSessions() > 1 && loop.source().queue().origin().knownThreshold() > 0
+                && !MigrationMode.isOn(loop.connection());
     }
 
     /** Returns the next selected message, marked, or null after at most about that long. */

@@ -44,7 +44,8 @@ public final class MigrationMode {
         }
     }
 
-    private static boolean isOn(Connection connection) throws JMSException {
+    /** Returns whether the client has fallen back. */
+    public static boolean isOn(Connection connection) throws JMSException {
         return connection.getMetaData().getJMSMajorVersion() < 2;
     }
 }

@@ -25,8 +25,9 @@ final class PoisonGuard {
     }
 
     /** Whether the bean must not see the message; its transaction then cannot commit any more. */
-    public boolean holdsBack(Message message, GatedEndpoint endpoint) {
+    public boolean holdsBack(DeliveryLoop loop, Message message, GatedEndpoint endpoint) {
         current = requeue.reference(message);
+        loop.lastDeliveries().received(current, loop.mode().threshold());
         endpoint.identifiedBy(current.traits());
         heldBack = requeue.holdsBack(current);
         if (heldBack) {

@@ -5,10 +5,12 @@ import com.ibm.mq.MQException;
 import com.ibm.mq.MQMessage;
 import io.github.backstop.connector.move.MessageReference;
 import io.github.backstop.port.failure.FailedDelivery;
+import io.github.backstop.port.verdict.RequeueRule;
 import io.github.backstop.ra.mq.MqConnections;
 import io.github.backstop.runtime.Activation;
 import jakarta.jms.Connection;
 import jakarta.jms.Message;
+import java.util.Optional;
 
 /**
  * Decides which messages the bean must not see, and moves them. The methods that move must be called after the
@@ -90,6 +92,11 @@ public interface Requeue extends AutoCloseable {
     /** Moves or puts back the message of a failed delivery after which the port goes on, if that is due. */
     default MoveOutcome afterFailure(MessageReference message, FailedDelivery failure) {
         return MoveOutcome.NOT_DUE;
+    }
+
+    /** Returns the queue's BOTHRESH and BOQNAME for a start; empty if it gives no answer within a few seconds. */
+    default Optional<RequeueRule> clientsRule() {
+        return Optional.empty();
     }
 
     /** Makes the move that IBM's client would make at its next get of this failed message, if there is one. */

@@ -57,7 +57,6 @@ class BacklogTest {
         assertThat(bean.bodies()).containsExactlyInAnyOrderElementsOf(expected);
     }
 
-    /** At BOTHRESH, IBM's client may be first, and the port does not count the client's moves. */
     @ParameterizedTest
     @CsvSource({"MARKING, true", "SELECTING, true", "MARKING, false"})
     void thePortMovesAtItsOwnThreshold(Consumers consumer, boolean xa) throws Exception {

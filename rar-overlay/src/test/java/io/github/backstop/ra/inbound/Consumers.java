@@ -6,7 +6,9 @@ import com.ibm.mq.MQQueueManager;
 import io.github.backstop.ra.BackstopActivationSpec;
 import io.github.backstop.ra.config.ConnectionSettings;
 import io.github.backstop.ra.mq.MqConnections;
+import java.util.Objects;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** Each way in which a port finds its messages. */
 enum Consumers {
@@ -30,6 +32,16 @@ enum Consumers {
             spec.setEngine(this == MARKING || this == SELECTING ? "BACKSTOP" : null);
             spec.setMessageSelector(this == SELECTING ? "absent IS NULL" : null);
             more.accept(spec);
+            if (this == ASF && mayGetBackstopsConsumer(spec)) {
+                spec.setEngine("IBM");
+            }
         };
+    }
+
+    /** With several sessions, AUTO chooses by the queue. A port with rules of its own needs AUTO to apply them. */
+    private static boolean mayGetBackstopsConsumer(BackstopActivationSpec spec) {
+        return spec.getMaximumSessions() != null && !spec.getMaximumSessions().equals("1")
+                && Stream.of(spec.getEngine(), spec.getBackoutThreshold(), spec.getBackoutRequeueQueue(),
+                        spec.getProfile(), spec.getRetryFor(), spec.getRedeliveryDelay()).allMatch(Objects::isNull);
     }
 }

@@ -123,6 +123,7 @@ class FurtherConnectionTest {
             spec.setMaximumRetries("5");
             spec.setRecoveryRetries("1");
             spec.setMaximumSessions(sessions);
+            spec.setEngine(sessions.equals("1") ? null : "IBM");
             spec.setOutageDetection(outageDetection);
         });
         limitChannel(2);

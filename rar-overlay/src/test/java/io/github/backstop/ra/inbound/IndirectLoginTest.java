@@ -87,6 +87,7 @@ class IndirectLoginTest extends RefusingSite {
                 site.queueManager().mqsc("DEFINE QLOCAL(" + name + ") BOTHRESH(1) BOQNAME(BOQ)");
                 Consumer<BackstopActivationSpec> values = spec -> {
                     spec.setMaximumSessions(sessions);
+                    spec.setEngine(sessions.equals("1") ? null : "IBM");
                     spec.setMaximumRetries("5");
                     spec.setRecoveryRetries("1000");
                 };

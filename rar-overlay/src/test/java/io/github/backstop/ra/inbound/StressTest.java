@@ -143,7 +143,9 @@ class StressTest {
             if (engine == Engine.PORT_WITH_ITS_OWN_CONSUMER) {
                 spec.setEngine("BACKSTOP");
             }
-            if (engine != Engine.IBM) {
+            if (engine == Engine.IBM && sessions > 1) {
+                spec.setEngine("IBM");
+            } else if (engine != Engine.IBM) {
                 spec.setBackoutThreshold("3");
                 spec.setBackoutRequeueQueue("BOQ");
             }

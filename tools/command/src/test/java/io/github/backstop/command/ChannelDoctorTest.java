@@ -58,6 +58,16 @@ class ChannelDoctorTest {
         assertThat(doctor(options).out()).contains("OK      channel APP");
     }
 
+    /** Only the port on A gets Backstop's consumer, which needs one connection more. */
+    @ParameterizedTest
+    @CsvSource({"AUTO, 16", "IBM, 15"})
+    void aBothreshCostsAPortWithSeveralSessionsAConnection(String engine, int need) {
+        mq.mqsc("ALTER QLOCAL(A) BOTHRESH(3)\nALTER CHANNEL(APP) CHLTYPE(SVRCONN) SHARECNV(1) MAXINST(9)");
+
+        assertThat(CommandRun.on(mq, "doctor A B --channel APP --setting maximumSessions=2 --setting engine=" + engine)
+                .out()).contains("CHLTYPE(SVRCONN) MAXINST(" + need + ")");
+    }
+
     @Test
     void anExclusiveQueueThatAPortIsReadingIsNoError() throws MQException {
         mq.mqsc("ALTER QLOCAL(A) DEFSOPT(EXCL)");

@@ -4,7 +4,9 @@ package io.github.backstop.port.check;
 import io.github.backstop.port.config.PortSettings;
 import io.github.backstop.port.config.RequeueEngine;
 import io.github.backstop.port.config.StopScope;
+import io.github.backstop.port.verdict.EngineChoice;
 import io.github.backstop.port.verdict.PortMode;
+import io.github.backstop.port.verdict.RequeueRule;
 
 /**
  * What one port takes of its channel while all its sessions are busy.
@@ -22,8 +24,15 @@ public record ChannelUse(String channel, String user, int connections, boolean s
     public enum Consumer {
         IBM, BACKSTOP, NON_ASF;
 
-        /** Returns the one that a port on a shareable queue will use, unless it has a nonASFTimeout. */
-        public static Consumer expected(PortSettings settings, boolean transacted) {
+        /**
+         * Returns the one that a port on a shareable queue will use, unless it has a nonASFTimeout.
+         *
+         * @param queue its BOTHRESH and BOQNAME
+         */
+        public static Consumer expected(PortSettings settings, boolean transacted, RequeueRule queue) {
+            if (EngineChoice.replacesClient(settings, queue)) {
+                return BACKSTOP;
+            }
             PortMode mode = PortMode.requested(settings);
             boolean waitsAsAWhole = mode.isOrdered() && transacted
                     && settings.messageRetention() && settings.engine() == RequeueEngine.AUTO;

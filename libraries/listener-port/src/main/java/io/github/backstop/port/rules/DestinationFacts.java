@@ -3,6 +3,7 @@ package io.github.backstop.port.rules;
 
 import io.github.backstop.common.property.InvalidPropertyException;
 import io.github.backstop.port.config.PortSettings;
+import io.github.backstop.port.verdict.EngineChoice;
 import io.github.backstop.port.verdict.PortMode;
 import io.github.backstop.port.verdict.RequeueRule;
 import java.util.List;
@@ -56,7 +57,10 @@ public record DestinationFacts(Optional<PortKind> kind, Function<PortSettings, P
 
     /** Returns the mode of settings that have been decided. */
     public PortMode mode(PortSettings settings) {
-        return new PortMode(settings, access.apply(settings), lastRule);
+        List<RequeueRule> queues = learnt.stream()
+                .flatMap(fact -> fact instanceof ConsumerChoice choice ? choice.rule().stream() : Stream.empty())
+                .toList();
+        return new PortMode(settings, access.apply(settings), lastRule, EngineChoice.of(settings, queues));
     }
 
     /** @throws InvalidPropertyException if that fact refuses the settings */

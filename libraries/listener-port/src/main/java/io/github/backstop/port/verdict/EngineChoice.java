@@ -5,6 +5,7 @@ import io.github.backstop.common.property.PropertyDefinition;
 import io.github.backstop.port.config.PortProperties;
 import io.github.backstop.port.config.PortSettings;
 import io.github.backstop.port.config.RequeueEngine;
+import java.util.List;
 import java.util.Optional;
 import java.util.StringJoiner;
 
@@ -22,6 +23,31 @@ public record EngineChoice(RequeueEngine engine, boolean consuming, String reaso
             case IBM -> new EngineChoice(RequeueEngine.IBM, false, settings.describe(PortProperties.ENGINE));
             case BACKSTOP -> new EngineChoice(RequeueEngine.BACKSTOP, true, settings.describe(PortProperties.ENGINE));
         };
+    }
+
+    /** @param queues the rules of those of the port's queues that either consumer could read; several in a group */
+    public static EngineChoice of(PortSettings settings, List<RequeueRule> queues) {
+        if (queues.stream().noneMatch(queue -> replacesClient(settings, queue))) {
+            return of(settings);
+        }
+        return new EngineChoice(RequeueEngine.BACKSTOP, true, "engine=AUTO, and the port has "
+                + settings.describe(PortProperties.MAXIMUM_SESSIONS) + " on a queue with a BOTHRESH, at which IBM's "
+                + "consumer would drop other senders' headers");
+    }
+
+    /** Returns whether the queue's BOTHRESH decides which consumer a port with these settings gets. */
+    public static boolean dependsOnQueue(PortSettings settings) {
+        return settings.engine() == RequeueEngine.AUTO && settings.maximumSessions() > 1
+                && needsOwnConsumer(settings).isEmpty();
+    }
+
+    /**
+     * Returns whether the port takes its own consumer on this queue. With a free session, IBM's sees a message as soon
+     * as it is rolled back, and moves it before the port can. A port that is to move later or never leaves it to that.
+     */
+    public static boolean replacesClient(PortSettings settings, RequeueRule queue) {
+        int threshold = RequeueRule.of(settings, queue).threshold();
+        return dependsOnQueue(settings) && threshold > 0 && threshold <= queue.threshold();
     }
 
     private static EngineChoice automatic(PortSettings settings) {

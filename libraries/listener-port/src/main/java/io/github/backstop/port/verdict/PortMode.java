@@ -60,10 +60,15 @@ public final class PortMode {
 
     /** @param queue its BOTHRESH and BOQNAME; empty if it has not been asked */
     public PortMode(PortSettings settings, Access access, Optional<RequeueRule> queue) {
+        this(settings, access, queue, EngineChoice.of(settings));
+    }
+
+    /** For a port whose queue has had a say in the engine. */
+    public PortMode(PortSettings settings, Access access, Optional<RequeueRule> queue, EngineChoice engine) {
         this.settings = settings;
         this.access = access;
         this.queue = queue;
-        engine = EngineChoice.of(settings);
+        this.engine = engine;
         retryFor = settings.retryFor();
         threshold = lower(portsRule().threshold(), clientsRule().threshold());
         if (retryFor.isZero()) {
@@ -75,8 +80,8 @@ public final class PortMode {
     }
 
     /**
-     * For decisions before a start: the mode on an IBM MQ queue with BOTHRESH(0). {@link #isTimed}, {@link #pauses}
-     * and {@link #engine} are the same on any destination.
+     * For decisions before a start: the mode on an IBM MQ queue with BOTHRESH(0). {@link #isTimed} and
+     * {@link #pauses} are the same on any destination.
      */
     public static PortMode requested(PortSettings settings) {
         return new PortMode(settings, Access.ANY, Optional.empty());

@@ -160,7 +160,7 @@ public final class DoctorCommand implements Callable<Integer> {
 
     private AuthorityChecks check(MQQueueManager manager, Map<String, String> properties, Mqsc mqsc)
             throws MQException {
-        ChannelChecks.of(manager, properties, ports, queues.size()).forEach(this::report);
+        ChannelChecks.of(manager, properties, ports, queues).forEach(this::report);
         AuthorityChecks authorities = new AuthorityChecks(manager, mqsc.grantee(), features, this::report);
         new QueueChecks(manager, mqsc, authorities, this::report)
                 .run(queues, new PortChecks(manager, ports.values(), authorities, this::report));
