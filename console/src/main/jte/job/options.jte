@@ -27,10 +27,6 @@
     <label class="field">Target queue<input id="target" name="target" required spellcheck="false"></label>
   @else
     <p>Fix the cause first. A resend of more than 10 messages to a queue stops if they keep failing.</p>
-    @if(plan.assumed() > 0)
-      <p class="notice warn">No recorded failure backs the origin of ${Format.count(plan.assumed(), "message")}.
-        The target can be wrong if another application uses the same backout queue.</p>
-    @endif
     @if(plan.needsTarget() > 0 && !anyQueue)
       <p class="notice warn">The origin of ${Format.count(plan.needsTarget(), "message")} is unknown.
         Only an operator of all ports can name a target.</p>

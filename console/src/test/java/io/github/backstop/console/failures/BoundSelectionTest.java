@@ -32,7 +32,7 @@ class BoundSelectionTest extends Incident {
     }
 
     private void fail(String... orders) throws Exception {
-        sender.put("BOQ", orders.length, i -> Sender.jms("ORDERS", "", orders[i]));
+        putFailed("ORDERS", "BOQ", orders.length, i -> orders[i]);
     }
 
     private static Selection confirmed(String code) {

@@ -29,7 +29,7 @@ class BulkJobsTest extends Incident {
 
     @Test
     void dryRunsAndBadRequestsChangeNothing() throws Exception {
-        sender.put("BOQ", 3, i -> Sender.jms("ORDERS", "", "order"));
+        putFailed("ORDERS", "BOQ", 3, i -> "order");
         List<FailedMessage> before = list(MessageQuery.ALL);
 
         assertThat(run(new JobRequest(DELETE, EVERYTHING, "", 2, 0, true, false)).done()).isEqualTo(2);
@@ -90,7 +90,7 @@ class BulkJobsTest extends Incident {
 
     @Test
     void cancelEndsTheWaitOfARateLimit() throws Exception {
-        sender.put("BOQ", 3, i -> Sender.jms("ORDERS", "", "order " + i));
+        putFailed("ORDERS", "BOQ", 3, i -> "order " + i);
         JobStatus job = jobs.start(new JobRequest(RESEND, EVERYTHING, "", 0, 0.001, false, false), OPERATOR);
         await().until(() -> jobs.status(job.id()).done() == 1);
 

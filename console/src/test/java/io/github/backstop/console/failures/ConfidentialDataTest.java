@@ -116,7 +116,7 @@ class ConfidentialDataTest extends Incident {
         stoppedPort("RETURNS");
         sender.put("SHARED", Sender.jms("REFUNDS", "", "late"));
 
-        assertThat(list(MessageQuery.ALL)).extracting(FailedMessage::resendTarget).containsExactly("REFUNDS");
+        assertThat(list(MessageQuery.ALL)).extracting(FailedMessage::origin).containsExactly("REFUNDS");
     }
 
     @Test

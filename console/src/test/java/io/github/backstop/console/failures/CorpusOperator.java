@@ -102,7 +102,8 @@ final class CorpusOperator {
         for (FailedMessage row : rows) {
             Order order = failed.orderOf(row);
             assertThat(row.resendTarget()).as("origin of %s", order)
-                    .isEqualTo(FailedCorpus.hasOrigin(order) ? order.owner() : "");
+                    .isEqualTo(FailedCorpus.hasFailure(order) ? order.owner() : "");
+            assertThat(row.origin()).isEqualTo(FailedCorpus.hasOrigin(order) ? order.owner() : "");
             if (FailedCorpus.hasFailure(order)) {
                 assertThat(row.detail()).as("cause of %s", order).contains(order.exceptionText());
                 assertThat(groups.computeIfAbsent(row.cause().variantId(), id -> order.failure()))
@@ -129,7 +130,7 @@ final class CorpusOperator {
         boolean limited = step == Step.MOVE || step == Step.RESEND || listed.size() > present.size() / 4;
         int most = limited || random.nextBoolean() ? 1 + random.nextInt(3) : 0;
         List<Order> meant = listed.stream()
-                .filter(order -> query.query().port().isEmpty() || FailedCorpus.hasOrigin(order))
+                .filter(order -> query.query().port().isEmpty() || FailedCorpus.hasFailure(order))
                 .limit(most == 0 ? listed.size() : most).toList();
         switch (step) {
             case EXPORT -> export(selection, listed);
@@ -187,7 +188,7 @@ final class CorpusOperator {
     }
 
     private void resend(JobRequest request, List<Order> meant) throws Exception {
-        int unknown = (int) meant.stream().filter(order -> !FailedCorpus.hasOrigin(order)).count();
+        int unknown = (int) meant.stream().filter(order -> !FailedCorpus.hasFailure(order)).count();
         assertThat(incident.jobs.plan(request, OPERATOR).needsTarget()).isEqualTo(unknown);
         if (unknown > 0) {
             return;

@@ -7,7 +7,6 @@ import static org.awaitility.Awaitility.await;
 
 import io.github.backstop.fleet.journal.JournalEntries;
 import io.github.backstop.fleet.journal.MessageKey;
-import io.github.backstop.fleet.queues.Action;
 import io.github.backstop.port.failure.FailureCause;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -137,7 +136,7 @@ class FailureGroupsTest extends Incident {
         assertThat(list(MessageQuery.ALL)).extracting(row -> row.cause().title())
                 .containsExactly("Cause not known", "shop.Problem");
         assertThat(messages.groups("").freshness().warnings()).singleElement().asString().contains("journal");
-        assertThat(run(request(Action.RESEND, EVERYTHING, "")).done()).isEqualTo(2);
+        assertThat(run(resendTo("LP.ORDERS", EVERYTHING)).done()).isEqualTo(2);
         assertThat(bodies("ORDERS")).containsExactly("a", "b");
         restartConsole(directory, directory); // writes the buffered entries, which the next test would find
     }

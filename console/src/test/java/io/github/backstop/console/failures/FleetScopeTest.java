@@ -31,8 +31,8 @@ class FleetScopeTest extends FleetIncident {
         stoppedPort("REFUNDS");
         one = new TestServer(MBEANS, journal, directory);
         two = TestServer.start("two", POSTGRES, directory);
-        sender.put("BOQ", 3, i -> Sender.jms("ORDERS", "", "order " + i));
-        sender.put("SHARED", 2, i -> Sender.jms("REFUNDS", "", "INV-7"));
+        putFailed("ORDERS", "BOQ", 3, i -> "order " + i);
+        putFailed("REFUNDS", "SHARED", 2, i -> "INV-7");
         await().until(() -> two.fleet.portsElsewhere().size() == 2);
     }
 

@@ -4,12 +4,16 @@ package io.github.backstop.console.failures;
 import static org.awaitility.Awaitility.await;
 
 import com.ibm.mq.MQException;
+import com.ibm.mq.MQMessage;
 import io.github.backstop.console.failures.service.FailureServices;
 import io.github.backstop.fleet.journal.HistoryQuery;
 import io.github.backstop.fleet.journal.Journal;
+import io.github.backstop.fleet.journal.JournalEntries;
 import io.github.backstop.fleet.journal.JournalEntry;
+import io.github.backstop.fleet.journal.MessageKey;
 import io.github.backstop.fleet.journal.Sql;
 import io.github.backstop.fleet.queues.Action;
+import io.github.backstop.port.failure.FailureCause;
 import io.github.backstop.port.management.ListenerPortMXBean;
 import io.github.backstop.port.status.RefusedPorts;
 import io.github.backstop.qmgr.EmbeddedQueueManager;
@@ -23,10 +27,12 @@ import jakarta.resource.ResourceException;
 import java.lang.management.ManagementFactory;
 import java.nio.charset.Charset;
 import java.nio.file.Path;
+import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -34,6 +40,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
 import javax.management.MBeanServer;
 import javax.transaction.xa.XAResource;
 import org.junit.jupiter.api.AfterEach;
@@ -186,6 +194,17 @@ abstract class Incident {
             throw failure.apply(body);
         }
         processed.add(body);
+    }
+
+    /** Puts messages on a backout queue, with a record that each has failed on the port of that input queue. */
+    void putFailed(String input, String backoutQueue, int count, IntFunction<String> body) throws MQException {
+        List<MQMessage> failed = IntStream.range(0, count).mapToObj(i -> Sender.jms(input, "", body.apply(i))).toList();
+        sender.put(backoutQueue, count, failed::get);
+        JournalEntries entries = new JournalEntries(MBEANS, Clock.systemUTC());
+        failed.forEach(message -> entries.failed("LP." + input, input,
+                new MessageKey("ID:" + HexFormat.of().formatHex(message.messageId), ""), 1,
+                new FailureCause("shop.Refused", "", "")));
+        journal.flush();
     }
 
     void advance(Duration time) {

@@ -9,7 +9,6 @@ import com.ibm.mq.MQGetMessageOptions;
 import com.ibm.mq.MQMessage;
 import com.ibm.mq.MQQueue;
 import com.ibm.mq.constants.CMQC;
-import io.github.backstop.fleet.queues.Action;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HexFormat;
@@ -35,7 +34,7 @@ class IndexAgreementTest extends Incident {
         take("BOQ", urgent);
         put("BOQ", 7);
 
-        JobStatus job = run(request(Action.RESEND, EVERYTHING, ""));
+        JobStatus job = run(resendTo("LP.ORDERS", EVERYTHING));
 
         assertThat(job.done()).isEqualTo(3);
         assertThat(depth("BOQ")).isZero();

@@ -80,7 +80,7 @@ class OriginRuleTest extends Incident {
         List<FailedMessage> rows = list(MessageQuery.ALL);
 
         assertThat(rows).extracting(FailedMessage::port).containsExactly("LP.A", "LP.B");
-        assertThat(jobs.plan(RESEND_ALL, OPERATOR).assumed()).isZero();
+        assertThat(jobs.plan(RESEND_ALL, OPERATOR).needsTarget()).isZero();
         assertThatThrownBy(() -> resendThrough("LP.A", rows.get(1))).hasMessageContaining("it was sent to");
         resendThrough("LP.B", rows.get(1));
     }
@@ -125,8 +125,8 @@ class OriginRuleTest extends Incident {
         List<FailedMessage> rows = list(MessageQuery.ALL);
 
         assertThat(rows).extracting(FailedMessage::origin, FailedMessage::resendTarget)
-                .containsExactlyInAnyOrder(tuple("REFUNDS", ""), tuple("", ""), tuple("RETURNS", "RETURNS"));
-        assertThat(jobs.plan(RESEND_ALL, OPERATOR).assumed()).isOne();
+                .containsExactlyInAnyOrder(tuple("REFUNDS", ""), tuple("", ""), tuple("RETURNS", ""));
+        assertThat(jobs.plan(RESEND_ALL, OPERATOR).needsTarget()).isEqualTo(3);
         rows.stream().filter(row -> row.origin().equals("REFUNDS")).forEach(row ->
                 assertThatThrownBy(() -> resendThrough("LP.RETURNS", row)).hasMessageContaining("queue REFUNDS"));
     }
@@ -138,6 +138,6 @@ class OriginRuleTest extends Incident {
         sender.put("DLQ", Sender.dead(2053, "BOQ", "", 0, Sender.jms("REFUNDS", "", "forwarded")),
                 Sender.dead(2053, "BOQ", "", 1, Sender.jms("ORDERS", "", "an order")));
 
-        assertThat(list(MessageQuery.ALL)).extracting(FailedMessage::resendTarget).containsExactly("", "ORDERS");
+        assertThat(list(MessageQuery.ALL)).extracting(FailedMessage::port).containsExactly("", "LP.ORDERS");
     }
 }

@@ -110,7 +110,7 @@ class OtherServersPortTest extends FleetIncident {
 
     @Test
     void itsFailedMessagesAreSearchedAndMovedButNoActionOnAllReachesThem() throws Exception {
-        sender.put("BOQ", 4, i -> Sender.jms("ORDERS", "", i < 3 ? "wanted " + i : "other"));
+        putFailed("ORDERS", "BOQ", 4, i -> i < 3 ? "wanted " + i : "other");
 
         await().untilAsserted(() -> assertThat(two.send("GET /failed-messages?port=LP.ORDERS&body=wanted"))
                 .contains("\"total\":3", "\"state\":\"DONE\""));

@@ -42,7 +42,7 @@ class ResendTest extends Incident {
         startedPort("ORDERS", 5);
         sender.put("BOQ", 40, i -> Sender.jms("ORDERS", "", "stock " + i));
 
-        JobStatus job = run(request(RESEND, EVERYTHING, ""));
+        JobStatus job = run(resendTo("LP.ORDERS", EVERYTHING));
 
         assertThat(job.state()).isEqualTo(JobState.STOPPED);
         assertThat(job.done()).isBetween(5, 10);
@@ -57,7 +57,7 @@ class ResendTest extends Incident {
         startedPort("ORDERS", 5);
         sender.put("BOQ", 40, i -> Sender.jms("ORDERS", "", (i % 8 == 7 ? "hopeless " : "stock ") + i));
 
-        JobStatus job = run(request(RESEND, EVERYTHING, ""));
+        JobStatus job = run(resendTo("LP.ORDERS", EVERYTHING));
 
         assertThat(job.state()).isEqualTo(JobState.DONE);
         await().untilAsserted(() -> assertThat(jobs.status(job.id()))
@@ -72,7 +72,7 @@ class ResendTest extends Incident {
         startedPort("ORDERS", 5);
         sender.put("BOQ", 112, i -> Sender.jms("ORDERS", "", (i < 12 ? "stock " : "hopeless ") + i));
 
-        JobStatus job = run(new JobRequest(RESEND, EVERYTHING, "", 0, 5, false, false));
+        JobStatus job = run(new JobRequest(RESEND, EVERYTHING, "ORDERS", 0, 5, false, false));
 
         assertThat(job.state()).isEqualTo(JobState.STOPPED);
         assertThat(job.note()).contains("consecutive messages resent to ORDERS failed again");
@@ -96,7 +96,7 @@ class ResendTest extends Incident {
             sender.putCopy("SHARED", Sender.jms("REFUNDS", "", "order " + i));
             sender.putCopy("RETURNS", Sender.jms("REFUNDS", "", "order " + i));
         }
-        JobStatus job = jobs.start(request(RESEND, EVERYTHING, ""), OPERATOR);
+        JobStatus job = jobs.start(request(RESEND, EVERYTHING, "REFUNDS"), OPERATOR);
         awaitDepth("SHARED", 2);
 
         failure = body -> {
@@ -116,7 +116,7 @@ class ResendTest extends Incident {
         startedPort("ORDERS", 1);
         sender.put("BOQ", 40, i -> Sender.jms("ORDERS", "", "stock " + i));
 
-        assertThat(run(request(RESEND, EVERYTHING, "")).state()).isEqualTo(JobState.STOPPED);
+        assertThat(run(resendTo("LP.ORDERS", EVERYTHING)).state()).isEqualTo(JobState.STOPPED);
         assertThat(depth("BOQ")).isGreaterThanOrEqualTo(30);
     }
 
@@ -138,7 +138,7 @@ class ResendTest extends Incident {
         sender.put("BOQ", 25, i -> Sender.withSharedId(Sender.jms("ORDERS", "", "order " + i)));
         List<String> before = bodies("BOQ");
 
-        JobStatus job = jobs.start(request(RESEND, EVERYTHING, ""), OPERATOR);
+        JobStatus job = jobs.start(request(RESEND, EVERYTHING, "ORDERS"), OPERATOR);
         await().until(() -> {
             advance(Duration.ofSeconds(1));
             return depth("BOQ") == 0;
@@ -163,14 +163,15 @@ class ResendTest extends Incident {
                 Sender.jms("ELSEWHERE", "", "another server's"), Sender.jms("OTHER", "", "only claimed"));
 
         JobPlan plan = jobs.plan(request(RESEND, EVERYTHING, ""), OPERATOR);
-        assertThat(plan.needsTarget()).isEqualTo(2);
-        assertThat(plan.candidates()).containsExactly("OTHER", "REFUNDS", "RETURNS");
+        assertThat(plan.needsTarget()).isEqualTo(4);
+        assertThat(plan.candidates()).containsExactly("ELSEWHERE", "OTHER", "REFUNDS", "RETURNS");
         assertThatThrownBy(() -> run(request(RESEND, EVERYTHING, ""))).hasMessageContaining("Name a target");
         assertThat(depth("SHARED")).isEqualTo(5);
 
         assertThat(run(request(RESEND, EVERYTHING, "RETURNS")).note()).contains("sent to OTHER, not to RETURNS");
         assertThat(bodies("REFUNDS")).containsExactly("known to the journal");
         assertThat(bodies("RETURNS")).containsExactly("by alias", "unknown");
+        run(request(RESEND, EVERYTHING, "ELSEWHERE"));
         assertThat(bodies("ELSEWHERE")).containsExactly("another server's");
         assertThat(bodies("SHARED")).containsExactly("only claimed");
     }

@@ -88,7 +88,7 @@ class SharedJobsTest extends FleetIncident {
         List<String> ids = list(MessageQuery.ALL).stream().map(FailedMessage::messageId).toList();
         freezeAfter = 33;
 
-        JobStatus job = second.jobs().start(request(RESEND, EVERYTHING, ""), OPERATOR);
+        JobStatus job = second.jobs().start(resendTo("LP.ORDERS", EVERYTHING), OPERATOR);
         await().until(() -> transfers.get() == freezeAfter);
 
         assertThat(audit(job)).containsAll(ids.subList(0, freezeAfter));
@@ -108,7 +108,8 @@ class SharedJobsTest extends FleetIncident {
         Ports.awaitState("LP.ORDERS", "STOPPED");
         sender.put("BOQ", 4, i -> Sender.jms("ORDERS", "", "order " + i));
         freezeAfter = 3;
-        JobStatus job = second.jobs().start(new JobRequest(RESEND, EVERYTHING, "", 0, 2, false, false), OPERATOR);
+        JobStatus job = second.jobs().start(new JobRequest(RESEND, EVERYTHING, "ORDERS", 0, 2, false, false),
+                OPERATOR);
         await().until(() -> transfers.get() == freezeAfter);
         MQQueue input = sender.connection().accessQueue("ORDERS", CMQC.MQOO_INPUT_SHARED);
         MQGetMessageOptions inSyncpoint = new MQGetMessageOptions();

@@ -47,9 +47,9 @@ class StoredFormsTest extends Incident {
         String id = await().until(() -> list(MessageQuery.ALL), rows -> rows.size() == 1).get(0).id();
 
         if (edited) {
-            jobs.editAndResend(id, body.getBytes(StandardCharsets.UTF_8), "", false, OPERATOR);
+            jobs.editAndResend(id, body.getBytes(StandardCharsets.UTF_8), "OWN", false, OPERATOR);
         } else {
-            assertThat(run(request(Action.RESEND, EVERYTHING, "")).done()).isOne();
+            assertThat(run(resendTo("LP.OWN", EVERYTHING)).done()).isOne();
         }
 
         await().until(() -> !processed.isEmpty() || depth("BOQ") == 1);
@@ -63,7 +63,7 @@ class StoredFormsTest extends Incident {
         byte[] stored = queueManager.queue("BOQ").browse().get(0).data();
         assertThat(list(MessageQuery.ALL)).hasSize(1);
 
-        run(request(Action.RESEND, EVERYTHING, ""));
+        run(resendTo("LP.ORDERS", EVERYTHING));
 
         assertThat(queueManager.queue("ORDERS").browse()).singleElement()
                 .satisfies(resent -> assertThat(resent.data()).isEqualTo(stored));

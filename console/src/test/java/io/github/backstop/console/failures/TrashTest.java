@@ -165,8 +165,8 @@ class TrashTest extends Incident {
     void anUndoAndADownloadNameTheTrashQueueThatHasGone() throws Exception {
         System.setProperty(EDIT, "true");
         sender.put("BOQ", Sender.jms("ORDERS", "", "wrong"), Sender.jms("ORDERS", "", "old"));
-        String edit = jobs.editAndResend(list(MessageQuery.ALL).get(0).id(), new byte[] {'x'}, "", false, OPERATOR)
-                .job();
+        String edit = jobs.editAndResend(list(MessageQuery.ALL).get(0).id(), new byte[] {'x'}, "ORDERS", false,
+                OPERATOR).job();
         String delete = run(request(DELETE, EVERYTHING, "")).id();
         await().ignoreExceptions().untilAsserted(() -> queueManager.mqsc("DELETE QLOCAL(" + TRASH + ") PURGE"));
 
@@ -176,7 +176,7 @@ class TrashTest extends Incident {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"delete?", "resend?", "move?target=OTHER&"})
+    @ValueSource(strings = {"delete?", "resend?origin=LP.ORDERS&", "move?target=OTHER&"})
     @Tag("slow")
     void aDryRunShowsWhatItsCodeConfirms(String job) throws Exception {
         MQMessage chosen = Sender.jms("ORDERS", "", "chosen");
@@ -335,12 +335,12 @@ class TrashTest extends Incident {
         String id = list(MessageQuery.ALL).get(0).id();
         byte[] body = "right".getBytes(StandardCharsets.UTF_8);
         queueManager.mqsc("ALTER QLOCAL(" + TRASH + ") MAXMSGL(1)");
-        assertThatThrownBy(() -> jobs.editAndResend(id, body, "", false, OPERATOR))
+        assertThatThrownBy(() -> jobs.editAndResend(id, body, "ORDERS", false, OPERATOR))
                 .isInstanceOf(NoTrashException.class).hasMessageContaining(TRASH);
         assertThat(List.of(depth("BOQ"), depth("ORDERS"))).containsExactly(1, 0);
         queueManager.mqsc("ALTER QLOCAL(" + TRASH + ") MAXMSGL(1000) MAXDEPTH(1)");
 
-        String job = jobs.editAndResend(id, body, "", false, OPERATOR).job();
+        String job = jobs.editAndResend(id, body, "ORDERS", false, OPERATOR).job();
 
         assertThat(List.of(bodies("ORDERS"), bodies(TRASH))).containsExactly(List.of("right"), List.of("wrong"));
         assertThat(jobs.status(job)).extracting(JobStatus::action, JobStatus::state, JobStatus::resumable)

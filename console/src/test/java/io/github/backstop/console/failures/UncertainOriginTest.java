@@ -75,7 +75,7 @@ class UncertainOriginTest extends Incident {
         queueManager.mqsc("DEFINE SUB(FEED) TOPICSTR('NEWS') DEST(BOQ)");
         sender.put("BOQ", Sender.jms("ORDERS", "", "order"));
         sender.publish("NEWS", Sender.text("news"));
-        assertThat(list(MessageQuery.ALL)).extracting(FailedMessage::resendTarget).containsExactly("ORDERS", "");
+        assertThat(list(MessageQuery.ALL)).extracting(FailedMessage::origin).containsExactly("ORDERS", "");
 
         activate("NEWS", spec -> {
             subscribe(spec, "NEWS", "news");
@@ -83,10 +83,9 @@ class UncertainOriginTest extends Incident {
         });
 
         List<FailedMessage> rows = list(MessageQuery.ALL);
-        assertThat(rows).extracting(FailedMessage::resendTarget).containsExactly("ORDERS", "");
+        assertThat(rows).extracting(FailedMessage::origin).containsExactly("ORDERS", "");
         assertThatThrownBy(() -> run(RESEND_ALL)).hasMessageContaining("LP.NEWS (topic NEWS), LP.ORDERS (ORDERS)");
-        assertThatThrownBy(() -> run(resendTo("LP.NEWS", EVERYTHING))).hasMessageContaining("cannot take 1");
-        assertThatThrownBy(() -> run(resendTo("LP.ORDERS", ids(rows.subList(0, 1))))).hasMessageContaining("no effect");
+        assertThatThrownBy(() -> run(resendTo("LP.NEWS", EVERYTHING))).hasMessageContaining("cannot take 2");
         assertPortRefuses("LP.ORDERS", rows.get(1), "LP.NEWS");
         new PortResend(MBEANS, journal).resend("LP.ORDERS", "BACKOUT", rows.get(0).id(), "olga");
         assertThat(bodies("ORDERS")).containsExactly("order");

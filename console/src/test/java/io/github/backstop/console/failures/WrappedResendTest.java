@@ -50,7 +50,7 @@ class WrappedResendTest {
                 new ObjectName("io.github.backstop:type=ListenerPort,name=\"LP\""));
         try (Journal journal = Journal.inDirectory(directory, jmx);
                 FailureServices services = new FailureServices(jmx, journal, directory, Instant::now)) {
-            String id = services.jobs().start(Incident.request(Action.RESEND, Incident.EVERYTHING, ""),
+            String id = services.jobs().start(Incident.resendTo("LP", Incident.EVERYTHING),
                     Incident.OPERATOR).id();
 
             JobStatus job = await().until(() -> services.jobs().status(id),

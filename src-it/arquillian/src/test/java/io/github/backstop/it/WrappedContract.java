@@ -195,7 +195,8 @@ abstract class WrappedContract extends InterceptorContract {
         assertThat(user.post("api/jobs/move?queue=BULK.BOQ&target=OTHER", login).body()).contains("wrapped adapter");
         assertThat(user.get("api/failed-messages/export?queue=BULK.BOQ", login).body()).contains("wrapped adapter");
 
-        assertThat(user.post("api/jobs/resend?queue=BULK.BOQ&body=two", login).body()).contains("\"total\":1");
+        assertThat(user.post("api/jobs/resend?queue=BULK.BOQ&body=two&target=BULK", login).body())
+                .contains("\"total\":1");
         await().until(() -> !user.get("api/jobs", login).body().contains("RUNNING"));
         assertThat(user.post("api/jobs/delete?queue=BULK.BOQ&dryRun=true", login).body()).contains("wrapped adapter");
         String delete = "api/jobs/delete?queue=BULK.BOQ&permanently=true";

@@ -18,33 +18,34 @@ import java.util.stream.Stream;
 /**
  * What a request means for one message.
  *
- * @param possible as {@link IndexedMessage#origins}
- * @param target   empty for a delete, or while there is none
- * @param actor    the port whose credentials are used
+ * @param possible  as {@link IndexedMessage#origins}
+ * @param hasOrigin whether a resend can do without the operator's choice
+ * @param target    empty for a delete, or while there is none
+ * @param actor     the port whose credentials are used
  */
-record JobStep(JobRequest request, FailedMessage message, List<Source> possible, FailureQueue queue, String target,
-        PortQueues actor) {
+record JobStep(JobRequest request, FailedMessage message, List<Source> possible, boolean hasOrigin, FailureQueue queue,
+        String target, PortQueues actor) {
 
     static JobStep of(JobRequest request, IndexedMessage row, TrackedQueue tracked) {
         FailureQueue queue = tracked.queue();
         FailedMessage message = row.message();
-        boolean toOrigin = request.action() == Action.RESEND && hasOrigin(message, queue);
+        boolean toOrigin = request.action() == Action.RESEND && hasOrigin(row, queue);
         String port = toOrigin || request.origin().isEmpty() ? message.port() : request.origin();
         Optional<PortQueues> user = queue.users().stream().filter(one -> one.port().equals(port)).findFirst();
         String target = toOrigin ? message.resendTarget()
                 : request.origin().isEmpty() ? request.target() : user.map(one -> one.input().name()).orElse("");
-        return new JobStep(request, message, row.origins(), queue, target,
+        return new JobStep(request, message, row.origins(), hasOrigin(row, queue), queue, target,
                 user.or(() -> queue.consumerOf(target)).orElseGet(tracked::reader));
     }
 
     /** A subscriber can be the origin, and yet be no target. */
-    private static boolean hasOrigin(FailedMessage message, FailureQueue queue) {
-        return !message.resendTarget().isEmpty() || (!message.port().isEmpty() && !queue.isWrapped());
+    private static boolean hasOrigin(IndexedMessage row, FailureQueue queue) {
+        return !row.message().resendTarget().isEmpty() || (row.isKnownToBeOfAPort() && !queue.isWrapped());
     }
 
     /** Returns whether it is a resend that goes where the operator says. */
     boolean isUndecided() {
-        return request.action() == Action.RESEND && !hasOrigin(message, queue);
+        return request.action() == Action.RESEND && !hasOrigin;
     }
 
     boolean needsTarget() {
@@ -74,7 +75,8 @@ record JobStep(JobRequest request, FailedMessage message, List<Source> possible,
                     : Optional.of("it belongs to port " + message.port() + ", whose subscription is not durable, or "
                             + "whose queue is unknown or not granted; the port's page says which");
         }
-        if (!message.origin().isEmpty() && !message.origin().equals(target)) {
+        if (!message.origin().isEmpty() && !message.origin().equals(target)
+                && possible.stream().noneMatch(source -> source.target().equals(target))) {
             return Optional.of("it was sent to " + message.origin() + ", not to " + target
                     + "; name that queue as the target, or use move");
         }

@@ -17,11 +17,16 @@ import java.util.stream.Stream;
  * A row of the index. Rows are numbered in the order in which they were found, and no number is used twice.
  *
  * @param correlId      the MQMD's, which in a publication usually names its subscription
- * @param originAssumed whether neither a recorded failure nor a dead-letter header backs its resend target
+ * @param originAssumed whether neither a recorded failure nor a dead-letter header backs its origin
  * @param origins       without a resend target, those that the evidence leaves; empty if there is no evidence
  */
 public record IndexedMessage(int number, String queueKey, Instant indexedAt, String fingerprint,
         String correlId, boolean hasTopic, FailedMessage message, boolean originAssumed, List<Source> origins) {
+
+    /** A list shows the port of an assumed origin, but no job relies on it. */
+    public boolean isKnownToBeOfAPort() {
+        return !message.port().isEmpty() && !originAssumed;
+    }
 
     String[] encode() {
         Cause cause = message.cause();

@@ -49,7 +49,7 @@ public record SelectedMessages(MessageIndex index, BitSet numbers, Instant asOf,
         int unknown = 0;
         for (Iterator<IndexedMessage> rows = rows().iterator(); rows.hasNext();) {
             IndexedMessage row = rows.next();
-            if (row.message().port().isEmpty()) {
+            if (!row.isKnownToBeOfAPort()) {
                 unknown++;
                 queues.add(row.message().queue());
             } else {

@@ -109,7 +109,7 @@ public class JobsServlet extends ViewServlet {
 
     private JobPlan plan(String verb, Selection selection, Requester requester) {
         if (verb.equals("export")) {
-            return new JobPlan(jobs.preview(selection, requester), Map.of(), 0, 0, List.of());
+            return new JobPlan(jobs.preview(selection, requester), Map.of(), 0, List.of());
         }
         // only a resend knows its targets yet; a move needs just the messages, as a delete does
         Action planned = verb.equals("resend") ? Action.RESEND : Action.DELETE;
