@@ -11,7 +11,8 @@ package io.github.backstop.qmgr.call;
  * @param topicString        full topic string of the subscription
  * @param correlationId      CorrelId of the publications
  * @param id                 SubId, 24 bytes
+ * @param terms              with which the subscription was created, or last altered
  */
 public record SubscribeResult(int subscription, int object, String queue, String queueManager, String topicString,
-        byte[] correlationId, byte[] id) {
+        byte[] correlationId, byte[] id, SubscribeRequest terms) {
 }

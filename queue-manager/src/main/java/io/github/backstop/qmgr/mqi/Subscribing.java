@@ -114,7 +114,7 @@ final class Subscribing {
     private SubscribeResult opened(Subscription subscription, boolean joined, boolean resumed, int object) {
         int handle = handles.add(new SubscriptionHandle(broker, subscription, joined, resumed, new OpenOptions(0)));
         return new SubscribeResult(handle, object, subscription.queue().name(), queueManager.queueManagerName(),
-                subscription.topicString(), subscription.correlationId(), subscription.id());
+                subscription.topicString(), subscription.correlationId(), subscription.id(), subscription.terms());
     }
 
     private LocalQueue destination(SubscribeRequest request) {

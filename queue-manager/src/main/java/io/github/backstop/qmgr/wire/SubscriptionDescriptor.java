@@ -16,7 +16,7 @@ import io.github.backstop.qmgr.call.SubscribeResult;
  * @param expiry       SubExpiry in tenths of a second
  * @param places       where the strings lie: ObjectString, SubName, SubUserData, SelectionString, ResObjectString
  * @param level        SubLevel
- * @param strings      what lies behind the fixed part; a reply repeats it as it came and adds ResObjectString
+ * @param strings      what lies behind the fixed part; a reply repeats it as it came and adds its own
  */
 public record SubscriptionDescriptor(int version, int options, String objectName, byte[] alternate, int expiry,
         CharV[] places, byte[] correlationId, int priority, byte[] accountingToken, String applIdentityData, int level,
@@ -25,7 +25,9 @@ public record SubscriptionDescriptor(int version, int options, String objectName
     public static final String EYECATCHER = "SD  ";
 
     private static final int LENGTH = 312;
+    private static final int SELECTION = 3;
     private static final int RESOLVED = 4;
+    private static final int ACTIONS = SubscribeRequest.CREATE | SubscribeRequest.ALTER | SubscribeRequest.RESUME;
 
     public static SubscriptionDescriptor read(StructureInput in) {
         int start = in.position();
@@ -77,15 +79,28 @@ public record SubscriptionDescriptor(int version, int options, String objectName
                 level, StructureInput.of(alternate).text(12));
     }
 
+    /** MQSO_RESUME also returns the subscription's selector and wildcard option (IBM: "Field details for MQSD"). */
     SubscriptionDescriptor answer(SubscribeResult result) {
         CharV[] answered = places.clone();
-        byte[] extended = strings;
-        if (places[RESOLVED].bufferSize() > 0) {
-            answered[RESOLVED] = places[RESOLVED].holding(result.topicString(), LENGTH + strings.length);
-            extended = CharV.append(strings, result.topicString());
+        byte[] extended = answer(answered, RESOLVED, result.topicString(), strings);
+        int returned = options;
+        if ((options & ACTIONS) == SubscribeRequest.RESUME) {
+            extended = answer(answered, SELECTION, result.terms().selectionString(), extended);
+            returned &= ~(SubscribeRequest.WILDCARD_CHAR | SubscribeRequest.WILDCARD_TOPIC);
+            returned |= result.terms().has(SubscribeRequest.WILDCARD_CHAR) ? SubscribeRequest.WILDCARD_CHAR
+                    : SubscribeRequest.WILDCARD_TOPIC;
         }
-        return new SubscriptionDescriptor(version, options, objectName, alternate, expiry, answered,
+        return new SubscriptionDescriptor(version, returned, objectName, alternate, expiry, answered,
                 result.correlationId(), priority, accountingToken, applIdentityData, level, extended, objectString,
                 name, userData, selectionString);
+    }
+
+    /** Puts a string into a field that has a buffer, and returns the strings with it. */
+    private static byte[] answer(CharV[] fields, int field, String string, byte[] strings) {
+        if (fields[field].bufferSize() <= 0) {
+            return strings;
+        }
+        fields[field] = fields[field].holding(string, LENGTH + strings.length);
+        return CharV.append(strings, string);
     }
 }
