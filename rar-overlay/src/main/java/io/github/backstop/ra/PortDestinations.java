@@ -5,23 +5,23 @@ import com.ibm.mq.jakarta.jms.MQDestination;
 import com.ibm.mq.jakarta.jms.MQTopic;
 import com.ibm.msg.client.jakarta.wmq.WMQConstants;
 import io.github.backstop.connector.MqDestinations;
-import io.github.backstop.port.verdict.PortMode;
+import io.github.backstop.connector.SubscriptionTerms;
 import io.github.backstop.ra.config.ActivationConfig;
 import io.github.backstop.ra.config.DestinationUri;
 import io.github.backstop.ra.config.SubscriptionSettings;
+import io.github.backstop.ra.inbound.BacklogGuard;
 import io.github.backstop.ra.inbound.LastSubscription;
 import io.github.backstop.ra.inbound.PortDestination;
 import io.github.backstop.ra.inbound.PortQueue;
 import io.github.backstop.ra.inbound.PortTopic;
+import io.github.backstop.ra.inbound.WantedSubscription;
 import io.github.backstop.ra.mq.MqConnections;
 import io.github.backstop.ra.requeue.Reading;
 import io.github.backstop.ra.requeue.SourceQueue;
 import jakarta.jms.Destination;
 import jakarta.jms.JMSException;
 import jakarta.jms.Queue;
-import jakarta.jms.Topic;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 
 /** Creates the destination that a port consumes from, with the properties that affect receiving. */
@@ -38,10 +38,11 @@ final class PortDestinations {
         Map<String, String> properties = config.destinationProperties();
         Optional<SubscriptionSettings> subscription = config.subscription();
         if (subscription.isPresent()) {
-            Topic topic = MqDestinations.with(MqConnections.topic(subscription.get().topic()), properties);
+            MQTopic topic = MqDestinations.with((MQTopic) MqConnections.topic(subscription.get().topic()), properties);
+            setWildcardFormat(topic, config);
             origin.readAs(Reading.of(topic, config.connection()));
             return new PortTopic(withoutReadAhead(topic), subscription.get(), origin,
-                    lastSubscription(origin.port(), config, subscription.get(), (MQTopic) topic));
+                    guard(origin.port(), config, subscription.get(), topic));
         }
         Queue queue =
                 MqDestinations.with(MqConnections.queue(DestinationUri.forPort(config.destinationUri())), properties);
@@ -49,16 +50,34 @@ final class PortDestinations {
         return new PortQueue(config.destination(), withoutReadAhead(queue), origin);
     }
 
-    /** Without retryFor, a host's listener gets the outcome that it would have without a port. */
-    private static Optional<LastSubscription> lastSubscription(String port, ActivationConfig config,
-            SubscriptionSettings subscription, MQTopic topic) {
-        if (!subscription.durable()
-                || (config.isHosted() && !PortMode.requested(config.portSettings(Map.of())).isTimed())) {
+    /**
+     * IBM's client gives a factory's format only to the topics that a session creates. A topic without wildcards of
+     * that format keeps its own, because a change would replace its durable subscription.
+     */
+    private static void setWildcardFormat(MQTopic topic, ActivationConfig config) throws JMSException {
+        String name = topic.getBaseTopicName();
+        if (hasOption(config, "wildcardFormat", SubscriptionTerms.CHARACTERS)
+                && (name.contains("*") || name.contains("?"))) {
+            topic.setWildcardFormat(WMQConstants.WMQ_WILDCARD_CHAR_ONLY);
+        }
+    }
+
+    private static Optional<BacklogGuard> guard(String port, ActivationConfig config,
+            SubscriptionSettings subscription, MQTopic topic) throws JMSException {
+        if (!subscription.durable()) {
             return Optional.empty();
         }
-        return Optional.of(new LastSubscription(port, PortNames.directory(config), new LastSubscription.Wanted(
-                config.connection().clientId(), subscription.name(), topic.getBaseTopicName(),
-                Objects.requireNonNullElse(config.selector(), ""))));
+        SubscriptionTerms terms = new SubscriptionTerms(topic.getBaseTopicName(), config.selector(),
+                topic.getWildcardFormat() == WMQConstants.WMQ_WILDCARD_CHAR_ONLY ? SubscriptionTerms.CHARACTERS
+                        : SubscriptionTerms.LEVELS);
+        WantedSubscription wanted = new WantedSubscription(config.connection().clientId(), subscription.name(),
+                subscription.shared() || hasOption(config, "cloneSupport", "ENABLED"), terms);
+        LastSubscription last = new LastSubscription(port, PortNames.directory(config), wanted);
+        return Optional.of(new BacklogGuard(port, wanted, last));
+    }
+
+    private static boolean hasOption(ActivationConfig config, String name, String value) {
+        return value.equalsIgnoreCase(config.connection().options().get(name));
     }
 
     /**

@@ -89,9 +89,8 @@ class PortHostTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"retryFor, 60, STOPPED, delete 1 message", "description, none, STARTED, ''"})
-    void onlyWithRetryForDoesANewSelectorWaitForTheBacklog(String name, String value, String state, String reason)
-            throws JMSException {
+    @CsvSource({"retryFor, 60", "description, none"})
+    void aNewSelectorWaitsForTheBacklog(String name, String value) throws JMSException {
         host(Map.of());
         Map<String, String> own = new HashMap<>(Map.of("destinationType", "jakarta.jms.Topic", "destination", "news",
                 "subscriptionDurability", "Durable", "subscriptionName", "audit", name, value));
@@ -106,8 +105,8 @@ class PortHostTest {
         own.put("messageSelector", "JMSPriority = 4");
         ListenerPortMXBean port = start(own, this::obey).management();
 
-        await().untilAsserted(() -> assertThat(port.getState() + " " + port.getReason()).startsWith(state)
-                .contains(reason));
+        await().untilAsserted(() -> assertThat(port.getState() + " " + port.getReason()).startsWith("STOPPED")
+                .contains("delete 1 message"));
     }
 
     /** Replies, and then does what the message says. */

@@ -31,7 +31,8 @@ final class ArbitraryProperties {
     private static final Map<String, List<String>> SYMBOLS = Map.of(
             WMQConstants.WMQ_MQMD_MESSAGE_CONTEXT, List.of("DEFAULT", "SET_IDENTITY_CONTEXT", "SET_ALL_CONTEXT"),
             WMQConstants.WMQ_MESSAGE_BODY, List.of("JMS", "MQ", "UNSPECIFIED"),
-            WMQConstants.WMQ_REPLYTO_STYLE, List.of("DEFAULT", "MQMD", "RFH2"));
+            WMQConstants.WMQ_REPLYTO_STYLE, List.of("DEFAULT", "MQMD", "RFH2"),
+            WMQConstants.WMQ_WILDCARD_FORMAT, List.of("TOPIC", "CHAR"));
 
     private static final Set<String> FLAGS = Set.of(WMQConstants.WMQ_MQMD_READ_ENABLED,
             WMQConstants.WMQ_MQMD_WRITE_ENABLED, WMQConstants.USER_AUTHENTICATION_MQCSP);

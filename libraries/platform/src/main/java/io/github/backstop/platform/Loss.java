@@ -56,6 +56,8 @@ enum Loss {
             + "container transaction with useRAManagedTransaction=false"),
     DELIVERY_COUNT("JMSXDeliveryCount starts again at 1 after a put-back, and received messages keep "
             + "JMS_IBM_MsgToken"),
+    SUBSCRIPTION_INQUIRY("a port notices a durable subscription's new topic or selector only on a server that has "
+            + "opened it before; give each change a new subscriptionName"),
     TABLE_CIPHERS("a connection with both ccdtURL and TLS properties is refused; use connectionNameList");
 
     private final String text;

@@ -30,7 +30,9 @@ public final class DestinationUri {
         String options = parts.length < 2 ? "" : Arrays.stream(parts[1].split("&", -1))
                 .filter(option -> !option.startsWith("readAhead")).collect(Collectors.joining("&"));
         if (text.startsWith("topic://")) {
-            return options.isEmpty() ? parts[0].substring("topic://".length()) : parts[0] + "?" + options;
+            // In a URI, the client would take a wildcard for the start of the properties.
+            return options.isEmpty() ? parts[0].substring("topic://".length())
+                    : parts[0].replace("?", "%3F") + "?" + options;
         }
         return options.isEmpty() ? queueName(text) : "queue:///" + queueName(text) + "?" + options;
     }

@@ -26,6 +26,7 @@ import io.github.backstop.requeue.jms.LimitedFactory;
 import io.github.backstop.runtime.Activation;
 import jakarta.jms.JMSException;
 import jakarta.jms.Queue;
+import jakarta.jms.Topic;
 import jakarta.resource.spi.ActivationSpec;
 import jakarta.resource.spi.ResourceAdapter;
 import java.util.LinkedHashMap;
@@ -239,6 +240,17 @@ public final class DelegateSource {
                         "a queue of the wrapped adapter's provider", Queue.class).getQueueName();
     }
 
+    /** Returns the topic as the provider names it. Empty if that takes a lookup that only the adapter can make. */
+    Optional<String> topic() {
+        try {
+            return Optional.of(!isLookedUp() ? destination()
+                    : JndiLookup.find(AdapterProperties.DELEGATE_ACTIVATION_PROPERTIES, destination(),
+                            "a topic of the wrapped adapter's provider", Topic.class).getTopicName());
+        } catch (InvalidPropertyException | JMSException unknown) {
+            return Optional.empty();
+        }
+    }
+
     private boolean isLookedUp() {
         if (built == null) {
             Map<String, String> own = settings.activationProperties();
@@ -257,17 +269,22 @@ public final class DelegateSource {
         if (!isOnTopic(spec)) {
             return Optional.of(destination());
         }
-        return properties.find("clientId").or(() -> properties.find("clientID")).filter(client -> isDurable(spec))
+        return clientId(spec).filter(client -> isDurable(spec))
                 .flatMap(client -> properties.find(AdapterProperties.SUBSCRIPTION_NAME.name())
                         .map(name -> client + "/" + name));
     }
 
-    private boolean isOnTopic(ActivationSpec spec) {
+    static Optional<String> clientId(ActivationSpec spec) {
+        BeanProperties properties = new BeanProperties(spec, SOURCE);
+        return properties.find("clientId").or(() -> properties.find("clientID"));
+    }
+
+    boolean isOnTopic(ActivationSpec spec) {
         return isOnTopic()
                 || new BeanProperties(spec, SOURCE).get(AdapterProperties.DESTINATION_TYPE.name()).endsWith("Topic");
     }
 
-    private static boolean isDurable(ActivationSpec spec) {
+    static boolean isDurable(ActivationSpec spec) {
         return new BeanProperties(spec, SOURCE).get(AdapterProperties.SUBSCRIPTION_DURABILITY.name())
                 .equalsIgnoreCase("Durable");
     }

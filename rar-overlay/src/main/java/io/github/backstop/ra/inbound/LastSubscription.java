@@ -1,15 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.inbound;
 
-import com.ibm.mq.MQException;
-import com.ibm.mq.MQQueue;
-import com.ibm.mq.MQQueueManager;
-import com.ibm.mq.constants.CMQC;
 import io.github.backstop.common.DurableFiles;
-import io.github.backstop.common.log.Counted;
-import io.github.backstop.common.property.InvalidPropertyException;
-import io.github.backstop.ra.config.AdapterProperties;
-import io.github.backstop.ra.mq.SideConnections;
+import io.github.backstop.connector.SubscriptionTerms;
 import java.io.IOException;
 import java.io.OutputStreamWriter;
 import java.io.Reader;
@@ -22,71 +15,45 @@ import java.util.Properties;
 import java.util.UUID;
 
 /**
- * Remembers the topic and selector of a durable subscription. Jakarta Messaging deletes a subscription, with its
- * waiting publications, when it is opened with others. Asking the queue manager for them takes an administrator's
- * authority, so they are kept in a file, with the name of the subscription's queue. Thread safe.
+ * Remembers in a file how this server last opened a durable subscription, for a provider that cannot be asked.
+ * Another server may have changed the subscription since. It names no class of IBM's client. Thread safe.
  */
 public final class LastSubscription {
     private static final String TOPIC = "topic";
     private static final String SELECTOR = "selector";
+    private static final String WILDCARD_FORMAT = "wildcardFormat";
     private static final String QUEUE = "queue";
 
-    /** @param selector empty if every publication is wanted */
-    public record Wanted(String clientId, String name, String topic, String selector) { }
+    /** @param queue of the subscription; empty behind a wrapped adapter */
+    public record Saved(SubscriptionTerms terms, String queue, Path file) { }
 
     private final String port;
     private final Path directory;
-    private final Wanted wanted;
-    private String savedQueue = ""; // guarded by this
+    private final WantedSubscription wanted;
+    private String savedQueue; // guarded by this; null before the first
 
-    public LastSubscription(String port, Path stateDirectory, Wanted wanted) {
+    public LastSubscription(String port, Path stateDirectory, WantedSubscription wanted) {
         this.port = port;
         directory = stateDirectory.resolve("subscriptions");
         this.wanted = wanted;
     }
 
-    /** @throws InvalidPropertyException if subscribing may delete publications that wait */
-    void requireNoLoss(SideConnections connections, String queueManagerId) throws MQException {
-        Properties last = read(file(queueManagerId));
-        String topic = last.getProperty(TOPIC, wanted.topic());
-        String selector = last.getProperty(SELECTOR, wanted.selector());
-        String queue = last.getProperty(QUEUE, "");
-        if (queue.isEmpty() || (topic.equals(wanted.topic()) && selector.equals(wanted.selector()))) {
-            return;
-        }
-        Optional<String> backlog = connections.call(manager -> backlog(manager, queue));
-        if (backlog.isPresent()) {
-            throw InvalidPropertyException.because(AdapterProperties.SUBSCRIPTION_NAME.name(), wanted.name(),
-                    "that subscription has topic " + topic + " and "
-                            + (selector.isEmpty() ? "no selector" : "selector " + selector)
-                            + ", and a change would delete " + backlog.get() + " on its queue " + queue
-                            + "; go back to those values, use a new subscriptionName, or run DELETE SUB");
-        }
-    }
-
-    /** Returns empty if the queue is empty, or has gone with its subscription. */
-    private static Optional<String> backlog(MQQueueManager manager, String name) throws MQException {
-        MQQueue queue;
-        try {
-            queue = manager.accessQueue(name, CMQC.MQOO_INQUIRE | CMQC.MQOO_FAIL_IF_QUIESCING);
-        } catch (MQException e) {
-            if (e.getReason() == CMQC.MQRC_UNKNOWN_OBJECT_NAME) {
-                return Optional.empty();
-            } else if (e.getReason() == CMQC.MQRC_NOT_AUTHORIZED) {
-                return Optional.of("any messages");
-            }
-            throw e;
-        }
-        try {
-            int depth = queue.getCurrentDepth();
-            return depth == 0 ? Optional.empty() : Optional.of(Counted.messages(depth));
-        } finally {
-            queue.close();
-        }
+    /**
+     * Returns what was saved, if that differs from the wanted terms.
+     *
+     * @param scope in which the subscription's name is unique, such as a QMID
+     */
+    public Optional<Saved> ifChanged(String scope) {
+        Path file = file(scope);
+        Properties last = read(file);
+        SubscriptionTerms terms = new SubscriptionTerms(last.getProperty(TOPIC, ""),
+                last.getProperty(SELECTOR, wanted.terms().selector()), last.getProperty(WILDCARD_FORMAT, ""));
+        return terms.differFrom(wanted.terms()) ? Optional.of(new Saved(terms, last.getProperty(QUEUE, ""), file))
+                : Optional.empty();
     }
 
     /** Call it whenever a consumer has opened. Only a new queue is written. */
-    synchronized void subscribed(String queue, String queueManagerId) {
+    public synchronized void subscribed(String queue, String scope) {
         if (queue.equals(savedQueue)) {
             return;
         }
@@ -94,10 +61,11 @@ public final class LastSubscription {
         Properties values = new Properties();
         values.setProperty("clientId", wanted.clientId());
         values.setProperty("subscriptionName", wanted.name());
-        values.setProperty(TOPIC, wanted.topic());
-        values.setProperty(SELECTOR, wanted.selector());
+        values.setProperty(TOPIC, wanted.terms().topic());
+        values.setProperty(SELECTOR, wanted.terms().selector());
+        values.setProperty(WILDCARD_FORMAT, wanted.terms().wildcardFormat());
         values.setProperty(QUEUE, queue);
-        Path file = file(queueManagerId);
+        Path file = file(scope);
         try {
             DurableFiles.createDirectories(directory);
             DurableFiles.write(file, Files.createTempFile(directory, "", ".draft"), out -> values.store(
@@ -121,8 +89,8 @@ public final class LastSubscription {
     }
 
     /** The name is stored, so it must not change. */
-    private Path file(String queueManagerId) {
-        String key = String.join("\0", queueManagerId.strip(), wanted.clientId(), wanted.name());
+    private Path file(String scope) {
+        String key = String.join("\0", scope.strip(), wanted.clientId(), wanted.name());
         return directory.resolve(UUID.nameUUIDFromBytes(key.getBytes(StandardCharsets.UTF_8)) + ".properties");
     }
 }

@@ -21,16 +21,15 @@ import java.util.Optional;
  * A topic, by a subscription of one of the four kinds.
  *
  * @param origin the queue behind the subscription, whose name each consumer tells as it opens
- * @param last   empty unless a change of topic or selector is to be noticed
+ * @param guard  empty unless the subscription is durable
  */
 public record PortTopic(Topic topic, SubscriptionSettings subscription, SourceQueue origin,
-                        Optional<LastSubscription> last) implements PortDestination {
+                        Optional<BacklogGuard> guard) implements PortDestination {
 
-    /** Call it before the connection subscribes. See {@link LastSubscription#requireNoLoss}. */
+    /** Call it before the connection subscribes. See {@link BacklogGuard#requireNoLoss}. */
     void requireNoLoss(MqConnections connections, Connection connection) throws MQException {
-        if (last.isPresent()) {
-            String queueManagerId = MqConnections.queueManagerId(connection);
-            last.get().requireNoLoss(connections.side(queueManagerId), queueManagerId);
+        if (guard.isPresent()) {
+            guard.get().requireNoLoss(connections, MqConnections.queueManagerId(connection));
         }
     }
 
@@ -71,7 +70,7 @@ public record PortTopic(Topic topic, SubscriptionSettings subscription, SourceQu
         if (!name.isEmpty()) {
             String queueManagerId = property(subscriber, WMQConstants.WMQ_RESOLVED_QUEUE_MANAGER_ID);
             origin.subscribed(name, queueManagerId);
-            last.ifPresent(known -> known.subscribed(name, queueManagerId));
+            guard.ifPresent(known -> known.last().subscribed(name, queueManagerId));
         }
         return name;
     }

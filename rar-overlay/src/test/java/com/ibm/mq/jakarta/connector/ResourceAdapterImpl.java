@@ -21,9 +21,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import javax.transaction.xa.XAResource;
 
 /**
- * A stand-in, written for Backstop's tests, with the class name of IBM's adapter. It delivers from queues only. The
- * properties and their defaults are those of "Configuration for ResourceAdapter object properties" in IBM MQ's manual.
- * docs/design/tests.md gives the source of each behaviour.
+ * A stand-in, written for Backstop's tests, with the class name of IBM's adapter. It delivers from queues and durable
+ * subscriptions. The properties and their defaults are those of "Configuration for ResourceAdapter object properties"
+ * in IBM MQ's manual. docs/design/tests.md gives the source of each behaviour.
  */
 public class ResourceAdapterImpl implements ResourceAdapter {
     private static final Map<ActivationSpecImpl, StandInEndpoint> ACTIVE = new ConcurrentHashMap<>();

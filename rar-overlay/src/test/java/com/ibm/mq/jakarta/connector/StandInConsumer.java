@@ -5,6 +5,7 @@ import com.ibm.mq.MQException;
 import com.ibm.mq.jakarta.jms.MQQueue;
 import com.ibm.mq.constants.CMQC;
 import com.ibm.mq.jakarta.connector.inbound.ActivationSpecImpl;
+import com.ibm.mq.jakarta.jms.MQTopic;
 import com.ibm.mq.jakarta.jms.MQXAConnectionFactory;
 import com.ibm.msg.client.jakarta.wmq.WMQConstants;
 import jakarta.jms.ConnectionConsumer;
@@ -38,18 +39,28 @@ final class StandInConsumer {
         this.endpoint = endpoint;
         connection = connect(endpoint.spec);
         try {
+            if (endpoint.spec.getClientId() != null) {
+                connection.setClientID(endpoint.spec.getClientId());
+            }
             connection.setExceptionListener(failure -> {
                 if (isBrokenConnection(failure)) {
                     endpoint.connectionBroke(this);
                 }
             });
-            consumer = connection.createConnectionConsumer(queue(endpoint.spec), endpoint.spec.getMessageSelector(),
-                    this::take, 1);
+            consumer = consume(endpoint.spec);
             connection.start();
         } catch (JMSException e) {
             closeQuietly(connection);
             throw e;
         }
+    }
+
+    private ConnectionConsumer consume(ActivationSpecImpl spec) throws JMSException {
+        if (spec.getSubscriptionDurability().equals("Durable")) {
+            return connection.createDurableConnectionConsumer(new MQTopic(spec.getDestination()),
+                    spec.getSubscriptionName(), spec.getMessageSelector(), this::take, 1);
+        }
+        return connection.createConnectionConsumer(queue(spec), spec.getMessageSelector(), this::take, 1);
     }
 
     static XAConnection connect(ActivationSpecImpl spec) throws JMSException {

@@ -9,10 +9,12 @@ import io.github.backstop.ra.BackstopResourceAdapter;
 import io.github.backstop.ra.server.TestBean;
 import io.github.backstop.ra.server.TestServer;
 import jakarta.jms.Connection;
+import jakarta.jms.Destination;
 import jakarta.jms.JMSException;
 import jakarta.jms.MessageProducer;
 import jakarta.jms.Session;
 import jakarta.resource.ResourceException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -52,7 +54,8 @@ abstract class ActiveMqFixture {
         server.close();
     }
 
-    void activate(String port, TestBean bean, Consumer<BackstopActivationSpec> values) throws ResourceException {
+    /** Returns what deactivates the bean. */
+    Runnable activate(String port, TestBean bean, Consumer<BackstopActivationSpec> values) throws ResourceException {
         BackstopActivationSpec spec = new BackstopActivationSpec();
         spec.setResourceAdapter(adapter);
         spec.setListenerPort(port);
@@ -62,12 +65,21 @@ abstract class ActiveMqFixture {
         spec.setDestinationType("jakarta.jms.Queue");
         values.accept(spec);
         adapter.endpointActivation(bean, spec);
+        return () -> adapter.endpointDeactivation(bean, spec);
+    }
+
+    void keepStateIn(Path directory) {
+        adapter.setStateDirectory(directory.toString());
     }
 
     void send(String queue, List<String> texts) throws JMSException {
+        send(new ActiveMQQueue(queue), texts);
+    }
+
+    void send(Destination destination, List<String> texts) throws JMSException {
         try (Connection connection = new ActiveMQConnectionFactory(url).createConnection()) {
             Session session = connection.createSession(false, Session.AUTO_ACKNOWLEDGE);
-            MessageProducer producer = session.createProducer(new ActiveMQQueue(queue));
+            MessageProducer producer = session.createProducer(destination);
             for (String text : texts) {
                 producer.send(session.createTextMessage(text));
             }

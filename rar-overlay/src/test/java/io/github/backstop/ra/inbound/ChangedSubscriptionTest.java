@@ -2,18 +2,24 @@
 package io.github.backstop.ra.inbound;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import com.ibm.mq.MQException;
+import com.ibm.mq.MQQueueManager;
 import com.ibm.mq.constants.CMQC;
+import com.ibm.mq.jakarta.connector.ResourceAdapterImpl;
+import io.github.backstop.connector.SubscriptionInquiry;
+import io.github.backstop.connector.SubscriptionInquiry.Answer;
+import io.github.backstop.connector.SubscriptionTerms;
 import io.github.backstop.port.management.ListenerPortMXBean;
 import io.github.backstop.qmgr.record.Verb;
 import io.github.backstop.ra.BackstopActivationSpec;
 import io.github.backstop.ra.config.ConnectionSettings;
+import io.github.backstop.ra.inbound.LastSubscription.Saved;
 import io.github.backstop.ra.mq.MqConnections;
 import io.github.backstop.ra.server.AdapterLog;
+import io.github.backstop.ra.server.Ports;
 import io.github.backstop.ra.server.TestBean;
-import jakarta.jms.Connection;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,6 +39,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** A new topic or selector under the same name would make the client delete a durable subscription's backlog. */
 @Tag("client")
 class ChangedSubscriptionTest {
+    private static final String[] FIVE = {"one", "two", "three", "four", "five"};
     private static final Map<String, String> NEW_SELECTOR = Map.of("messageSelector", "JMSPriority = 4");
 
     private final Site site = new Site("");
@@ -54,19 +61,110 @@ class ChangedSubscriptionTest {
     @ParameterizedTest
     @CsvSource({"'', messageSelector, region <> 'Zürich'", "'', destination, news/#",
         "clientId=, messageSelector, JMSPriority = 4", "nonASFTimeout=200, destination, sport",
-        "retryFor=60, destination, sport", "messageSelector=JMSPriority>1, messageSelector, ''"})
-    void isRefusedWhilePublicationsWait(String setup, String property, String value) throws Exception {
+        "retryFor=60, destination, sport", "messageSelector=JMSPriority>1, messageSelector, ''",
+        "'', destination, topic://news/sport?wildcardFormat=1",
+        "subscriptionName=Preise: \"Zürich\"; €\\😀, messageSelector, JMSPriority = 4"})
+    void isRefusedWhilePublicationsWaitOnAServerWithoutTheFile(String setup, String property, String value,
+            @TempDir Path otherState) throws Exception {
         Map<String, String> usual = setup.isEmpty() ? Map.of() : Map.of(setup.split("=", 2)[0], setup.split("=", 2)[1]);
-        subscribeAndLeave(usual, "one", "two", "three");
+        subscribeAndLeave(usual, FIVE);
+        site.adapter().setStateDirectory(otherState.toString());
 
         ListenerPortMXBean refused = deploy(usual, Map.of(property, value));
 
         assertThat(refused.getStoppedBy()).isEqualTo("CONFIGURATION");
-        assertThat(refused.getReason()).contains("has topic news/sport", "delete 3 messages", "new subscriptionName");
+        assertThat(refused.getReason()).contains("has topic news/sport", "delete 5 messages", "new subscriptionName");
+        assertAllFiveArrive(usual);
+    }
+
+    @Test
+    void isRefusedOnAServerWhoseFileIsOutdated(@TempDir Path otherState) throws Exception {
+        subscribeAndLeave(Map.of());
+        site.adapter().setStateDirectory(otherState.toString());
+        subscribeAndLeave(NEW_SELECTOR, FIVE);
+        site.adapter().setStateDirectory(state.toString());
+
+        assertThat(deploy(Map.of(), Map.of()).getReason()).contains("selector JMSPriority = 4", "delete 5 messages");
+        assertAllFiveArrive(NEW_SELECTOR);
+    }
+
+    @Test
+    @Tag("adapter")
+    void isRefusedBehindIbmsAdapterOnAServerWithoutTheFile(@TempDir Path otherState) throws Exception {
+        Map<String, String> wrapped = Map.of("delegateClass", ResourceAdapterImpl.class.getName(), "hostName",
+                "127.0.0.1", "port", String.valueOf(site.queueManager().port()));
+        subscribeAndLeave(wrapped, FIVE);
+        site.adapter().setStateDirectory(otherState.toString());
+
+        assertThat(deploy(wrapped, NEW_SELECTOR).getReason()).contains("no selector", "delete 5 messages");
+        assertAllFiveArrive(wrapped);
+
         site.deactivateAll();
-        ListenerPortMXBean restored = deploy(usual, Map.of());
-        await().until(() -> restored.getCommitted() == 3);
-        assertThat(bean.bodies()).containsExactly("one", "two", "three");
+        assertThat(deploy(wrapped, NEW_SELECTOR).getState()).as("when nothing waits").isEqualTo("STARTED");
+    }
+
+    @Test
+    @Tag("adapter")
+    void theQuestionCreatesAndKeepsNothing() throws Exception {
+        MQQueueManager manager = new MqConnections(ConnectionSettings.of(site.adapter(), null)).baseConnection();
+        try {
+            assertThat(SubscriptionInquiry.ofDurable(manager, "shop", "sport")).isEmpty();
+            assertThat(SubscriptionInquiry.ofNonDurable(manager, "news/sport").queue()).contains("NDURABLE");
+            assertThat(site.subscriptions("news/sport")).isZero();
+
+            String selector = "city NOT IN ('Zürich', '" + "€".repeat(10_000) + "') OR city IS NULL";
+            subscribeAndLeave(Map.of("messageSelector", selector), FIVE);
+            assertThat(SubscriptionInquiry.ofDurable(manager, "shop", "sport").orElseThrow())
+                    .extracting(Answer::terms, Answer::depth)
+                    .containsExactly(new SubscriptionTerms("news/sport", selector, "TOPIC"), 5);
+            assertAllFiveArrive(Map.of("messageSelector", selector));
+        } finally {
+            manager.disconnect();
+        }
+    }
+
+    /** The holder could leave between the question and the client's call, which would then delete the subscription. */
+    @Test
+    @Tag("adapter")
+    void anUnsharedSubscriptionIsNotOpenedWhileItIsInUse(@TempDir Path otherState) throws Exception {
+        subscribeAndLeave(Map.of(), FIVE);
+        site.adapter().setStateDirectory(otherState.toString());
+        MQQueueManager holder = hold("JMS:QM1:shop:sport");
+        site.queueManager().recorder().start();
+        ListenerPortMXBean port = activate(NEW_SELECTOR, Map.of("recoveryRetries", "600"));
+        Ports.awaitState("port", "RECOVERING");
+        holder.disconnect();
+
+        await().until(() -> port.getReason().contains("delete 5 messages"));
+        assertThat(site.calls(Verb.MQSUB)).allMatch(call -> (call.options() & CMQC.MQSO_ALTER) == 0);
+        assertAllFiveArrive(Map.of());
+    }
+
+    /** Another server's question looks like a consumer, but does not last. */
+    @Test
+    @Tag("adapter")
+    void aSharedSubscriptionInUseIsAskedAboutAgainBeforeItIsOpened() throws Exception {
+        Map<String, String> shared = Map.of("clientId", "");
+        subscribeAndLeave(shared);
+        MQQueueManager holder = hold("JMS:QM1::sport");
+        site.queueManager().recorder().start();
+        activate(shared, Map.of());
+        Ports.awaitState("port", "RECOVERING");
+        holder.disconnect();
+
+        assertThat(site.calls(Verb.MQSUB)).map(call -> (call.options() & CMQC.MQSO_ALTER) != 0)
+                .startsWith(false, false, false, true);
+    }
+
+    @Test
+    @Tag("adapter")
+    void theFileDecidesWithoutAnAnswer() throws Exception {
+        Map<String, String> usual = Map.of("nonASFTimeout", "200");
+        subscribeAndLeave(usual, FIVE);
+        refuseTheQuestion();
+
+        assertThat(deploy(usual, NEW_SELECTOR).getReason()).contains("delete 5 messages");
+        assertAllFiveArrive(usual);
     }
 
     @Test
@@ -97,11 +195,12 @@ class ChangedSubscriptionTest {
     }
 
     @Test
-    void aQueueThatMayNotBeInquiredCountsAsABacklogUntilTheSubscriptionIsDeleted() throws Exception {
+    void withoutAnAnswerAQueueThatMayNotBeInquiredCountsAsABacklogUntilTheSubscriptionIsDeleted() throws Exception {
         subscribeAndLeave(Map.of(), "one");
         Matcher queue = Pattern.compile("(?m)^queue=(.*)").matcher(Files.readString(saved()));
         assertThat(queue.find()).isTrue();
         site.queueManager().faults().fail(Verb.MQOPEN, queue.group(1), CMQC.MQRC_NOT_AUTHORIZED);
+        refuseTheQuestion();
         ListenerPortMXBean port = deploy(NEW_SELECTOR, Map.of());
         assertThat(port.getReason()).contains("delete any messages", "DELETE SUB");
 
@@ -116,6 +215,7 @@ class ChangedSubscriptionTest {
     void aDamagedFileIsReportedAndReplaced() throws Exception {
         subscribeAndLeave(Map.of(), "one");
         Files.write(saved(), new byte[] {(byte) 0xff, 0});
+        site.queueManager().mqsc("DELETE SUB('JMS:QM1:shop:sport')");
 
         try (AdapterLog log = new AdapterLog()) {
             subscribeAndLeave(Map.of());
@@ -125,21 +225,34 @@ class ChangedSubscriptionTest {
         assertThat(saved()).content().contains("topic=news/sport");
     }
 
-    /** Never change the file. */
-    @Test
-    void theFirstStoredFormatIsRead() throws Exception {
-        site.queueManager().mqsc("DEFINE QLOCAL(NEWS.WAITING)");
-        site.sendTo("NEWS.WAITING", "one");
-        MqConnections connections = new MqConnections(ConnectionSettings.of(site.adapter(), null));
-        String queueManagerId;
-        try (Connection connection = connections.connection()) {
-            queueManagerId = MqConnections.queueManagerId(connection);
-        }
-        LastSubscription last = new LastSubscription("port", Path.of("src/test/resources/subscriptions/format-1"),
-                new LastSubscription.Wanted("shop", "sport", "news/sport", ""));
+    /** Never change the files. */
+    @ParameterizedTest
+    @CsvSource({"format-1, QM1_2027-01-05_03.00.00, '', NEWS.WAITING",
+        "format-2, QM1_2027-01-05_03.00.00, CHAR, NEWS.WAITING", "format-2, port news, '', ''"})
+    void eachStoredFormatIsRead(String format, String scope, String wildcardFormat, String queue) {
+        LastSubscription last = new LastSubscription("news", Path.of("src/test/resources/subscriptions", format),
+                new WantedSubscription("shop", "sport", false, new SubscriptionTerms("news/sport", "", "TOPIC")));
 
-        assertThatThrownBy(() -> last.requireNoLoss(connections.side(queueManagerId), "QM1_2027-01-05_03.00.00"))
-                .hasMessageContainingAll("selector region = 'Zürich'", "1 message on its queue NEWS.WAITING");
+        assertThat(last.ifChanged(scope).orElseThrow()).extracting(Saved::terms, Saved::queue)
+                .containsExactly(new SubscriptionTerms("news/sport", "region = 'Zürich'", wildcardFormat), queue);
+    }
+
+    /** A resume names no topic. Nor does the session of a connection consumer, so that cannot deliver. */
+    private void refuseTheQuestion() {
+        site.queueManager().faults().fail(Verb.MQSUB, "", CMQC.MQRC_NOT_AUTHORIZED);
+    }
+
+    private MQQueueManager hold(String subscription) throws MQException {
+        MQQueueManager manager = new MqConnections(ConnectionSettings.of(site.adapter(), null)).baseConnection();
+        manager.accessTopic("news/sport", "", CMQC.MQSO_RESUME | CMQC.MQSO_MANAGED, null, subscription);
+        return manager;
+    }
+
+    private void assertAllFiveArrive(Map<String, String> values) throws Exception {
+        site.deactivateAll();
+        ListenerPortMXBean restored = deploy(values, Map.of());
+        await().until(() -> restored.getCommitted() == FIVE.length);
+        assertThat(bean.bodies()).containsExactly(FIVE);
     }
 
     private Path saved() throws IOException {
@@ -158,12 +271,16 @@ class ChangedSubscriptionTest {
 
     /** Returns the port when its start has ended. */
     private ListenerPortMXBean deploy(Map<String, String> values, Map<String, String> changes) throws Exception {
-        ListenerPortMXBean port = site.activate("port", bean, Site.subscription("news/sport",
+        ListenerPortMXBean port = activate(values, changes);
+        await().until(() -> port.getState().equals("STARTED") || port.getStoppedBy().equals("CONFIGURATION"));
+        return port;
+    }
+
+    private ListenerPortMXBean activate(Map<String, String> values, Map<String, String> changes) throws Exception {
+        return site.activate("port", bean, Site.subscription("news/sport",
                 Site.durable("shop", "sport", (BackstopActivationSpec spec) -> {
                     spec.giveAll(values);
                     spec.giveAll(changes);
                 })));
-        await().until(() -> port.getState().equals("STARTED") || port.getStoppedBy().equals("CONFIGURATION"));
-        return port;
     }
 }

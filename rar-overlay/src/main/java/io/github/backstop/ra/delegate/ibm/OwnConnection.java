@@ -65,19 +65,32 @@ public final class OwnConnection {
     static OwnConnection to(AdapterTarget target, String port, Supplier<PortSettings> settings,
                             Supplier<List<MqMessages>> ports) throws NoOwnConnectionException {
         try {
-            ConnectionBean bean = new ConnectionBean() {
-                private static final long serialVersionUID = 1L;
-            };
-            bean.giveAll(target.connection());
+            return new OwnConnection(target, port, settings(target.connection()), settings, ports);
+        } catch (InvalidPropertyException | JMSException e) {
+            throw unusable(e);
+        }
+    }
+
+    /** Reads the connection properties of IBM's adapter. */
+    static ConnectionSettings settings(Map<String, String> properties) throws NoOwnConnectionException {
+        ConnectionBean bean = new ConnectionBean() {
+            private static final long serialVersionUID = 1L;
+        };
+        try {
+            bean.giveAll(properties);
             ConnectionSettings connection = ConnectionSettings.of(bean, null).withoutClientId();
             if (connection.mayHaveMembers()) {
                 throw new NoOwnConnectionException("the adapter may reach any of several queue managers; name one in "
                         + "queueManager");
             }
-            return new OwnConnection(target, port, connection, settings, ports);
-        } catch (InvalidPropertyException | JMSException e) {
-            throw new NoOwnConnectionException("it cannot use the adapter's settings: " + e.getMessage());
+            return connection;
+        } catch (InvalidPropertyException e) {
+            throw unusable(e);
         }
+    }
+
+    private static NoOwnConnectionException unusable(Exception cause) {
+        return new NoOwnConnectionException("it cannot use the adapter's settings: " + cause.getMessage());
     }
 
     /** Learns what the queue manager says now, and whether the port can do its work there. */

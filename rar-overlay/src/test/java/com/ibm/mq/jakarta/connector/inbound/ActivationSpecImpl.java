@@ -25,6 +25,9 @@ public class ActivationSpecImpl implements ActivationSpec {
     private String password;
     private String messageSelector;
     private int startTimeout = 10_000;
+    private String clientId;
+    private String subscriptionName;
+    private String subscriptionDurability = "NonDurable";
 
     public String getHostName() {
         return hostName;
@@ -168,6 +171,30 @@ public class ActivationSpecImpl implements ActivationSpec {
 
     public void setStartTimeout(int value) {
         startTimeout = value;
+    }
+
+    public String getClientId() {
+        return clientId;
+    }
+
+    public void setClientId(String value) {
+        clientId = value;
+    }
+
+    public String getSubscriptionName() {
+        return subscriptionName;
+    }
+
+    public void setSubscriptionName(String value) {
+        subscriptionName = value;
+    }
+
+    public String getSubscriptionDurability() {
+        return subscriptionDurability;
+    }
+
+    public void setSubscriptionDurability(String value) {
+        subscriptionDurability = value;
     }
 
     @Override

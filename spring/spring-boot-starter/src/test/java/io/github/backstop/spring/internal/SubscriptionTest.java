@@ -1,0 +1,101 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.spring.internal;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.ibm.mq.jakarta.jms.MQConnectionFactory;
+import io.github.backstop.qmgr.EmbeddedQueueManager;
+import io.github.backstop.ra.server.Ports;
+import jakarta.jms.ConnectionFactory;
+import jakarta.jms.JMSContext;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.context.annotation.Bean;
+import org.springframework.jms.annotation.JmsListener;
+import org.springframework.jms.config.DefaultJmsListenerContainerFactory;
+
+/** A durable listener keeps its backlog. Each start has a new state directory, as a new pod has. */
+class SubscriptionTest {
+    private static final List<String> FIVE = List.of("one", "two", "three", "four", "five");
+    private static final Map<String, String> WITHOUT_PORTS = Map.of("backstop.enabled", "false");
+    private static final Map<String, String> PROFILE = Map.of("backstop.profile", "production");
+
+    private final Site site = new Site(EmbeddedQueueManager.named("QM1").mqsc("""
+            DEFINE QLOCAL(BOQ)
+            DEFINE QMODEL(MODEL) DEFTYPE(PERMDYN) BOTHRESH(0) BOQNAME(BOQ)
+            DEFINE TOPIC(RATES) TOPICSTR('rates') MDURMDL(MODEL)"""));
+    private final MQConnectionFactory connections = Site.factory(site.queueManager.port());
+
+    static class Application {
+        final List<String> seen = new CopyOnWriteArrayList<>();
+
+        @Bean
+        DefaultJmsListenerContainerFactory jmsListenerContainerFactory(ConnectionFactory connections) {
+            return Site.containers(connections, factory -> {
+                factory.setSubscriptionDurable(true);
+                factory.setClientId("shop");
+            });
+        }
+
+        @JmsListener(id = "rates", destination = "${topic:rates/eur}", selector = "${selector:JMSPriority > 1}",
+                subscription = "all")
+        public void receive(String text) {
+            seen.add(text);
+        }
+    }
+
+    @AfterEach
+    void close() {
+        site.close();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, selector, JMSPriority > 0", "true, topic, rates/#"})
+    void aChangeIsRefusedAndNeverLeftToSpringsContainer(boolean profile, String property, String value) {
+        Map<String, String> usual = profile ? PROFILE : Map.of();
+        subscribeAndLeave(usual);
+        Map<String, String> changed = new HashMap<>(usual);
+        changed.put(property, value);
+
+        start(changed);
+        await().until(() -> !site.logged("BSTP0016E").isEmpty());
+        assertThat(site.logged("BSTP0016E").get(0)).contains("delete 5 messages");
+        // The container decides about a refusal in the background, so this lets it see a second one.
+        Ports.port("rates").start();
+        await().until(() -> site.logged("BSTP0016E").size() == 2);
+
+        assertAllFiveArrive(usual);
+        assertThat(site.logged("BSTP4310W")).isEmpty();
+    }
+
+    private void start(Map<String, String> properties) {
+        if (site.application != null) {
+            site.application.close();
+        }
+        site.start(connections, properties, Application.class);
+    }
+
+    private void subscribeAndLeave(Map<String, String> properties) {
+        start(properties);
+        await().until(site.container("rates")::isRegisteredWithDestination);
+        site.application.close();
+        publish(FIVE);
+    }
+
+    private void publish(List<String> texts) {
+        try (JMSContext client = site.client()) {
+            texts.forEach(text -> client.createProducer().send(client.createTopic("rates/eur"), text));
+        }
+    }
+
+    private void assertAllFiveArrive(Map<String, String> properties) {
+        start(properties);
+        await().untilAsserted(() -> assertThat(site.application.getBean(Application.class).seen).isEqualTo(FIVE));
+    }
+}
