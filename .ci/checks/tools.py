@@ -6,7 +6,7 @@ import sys
 from pathlib import Path
 
 FIRST_RELEASE = "acf054e"
-LATEST_RELEASE = "c2b434239"
+LATEST_RELEASE = "704c80b1f"
 CHECKS = Path(__file__).resolve().parent
 ROOT = CHECKS.parent.parent
 WORK = ROOT / "target" / "checks"

@@ -78,10 +78,11 @@ final class Operator implements AutoCloseable {
 
     /** A question about running work is repeated until the work has ended, so that timing does not show. */
     Exchange.Answer send(Exchange.Request request) {
+        String asked = job; // An undo answers with a job of its own.
         Exchange.Answer answer = await().pollInSameThread().until(() -> serve(request), given ->
                         request.method().equals("POST") || !given.headers().containsValue("running"));
         String target = request.target().replace(URLEncoder.encode(failedMessage, UTF_8), "{failed}");
-        exchanges.add(new Exchange(request.to(target.replace(job, "{job}")), answer));
+        exchanges.add(new Exchange(request.to(target.replace(asked, "{job}")), answer));
         return answer;
     }
 

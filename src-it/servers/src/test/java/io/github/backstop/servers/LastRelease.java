@@ -9,8 +9,8 @@ import java.nio.file.StandardOpenOption;
 
 /** The distribution that upgrades begin with. */
 final class LastRelease {
-    static final String VERSION = "0.13.0";
-    private static final String COMMIT = "c2b434239";
+    static final String VERSION = "0.14.0";
+    private static final String COMMIT = "704c80b1f";
 
     private LastRelease() { }
 
