@@ -101,7 +101,6 @@ public final class ListenerPort implements AutoCloseable {
 
     /** Forgets a message's events, and the texts of its failures. Returns whether the port knew any. */
     public boolean erase(String messageId) {
-        cluster.erase(messageId);
         return erasure.of(messageId);
     }
 

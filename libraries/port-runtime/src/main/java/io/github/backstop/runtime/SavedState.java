@@ -14,7 +14,6 @@ import io.github.backstop.runtime.retention.LeftState;
 import io.github.backstop.runtime.retention.StateMemory;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.Optional;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
@@ -114,24 +113,19 @@ final class SavedState implements PortEventListener {
         }
     }
 
-    /** Removes the text from a saved stop that is about this message. */
+    /** Removes the text from a stop about this message, which only 0.14.0 or an earlier release can have saved. */
     synchronized void erase(String messageId) {
-        Change before = unsaved;
-        if (before != null || holds(left -> Sentence.names(left.reason(), messageId))) {
-            save(() -> {
-                if (before != null) {
-                    before.apply();
-                }
-                Optional<LeftState> kept = memory.read().filter(left -> Sentence.names(left.reason(), messageId));
-                if (kept.isPresent()) {
-                    write(kept.get().withoutQuote());
-                }
-            });
+        if (unsaved == null && holds(left -> Sentence.names(left.reason(), messageId))) {
+            memory.recall().ifPresent(left -> save(() -> write(left)));
         }
     }
 
-    /** A full disk is no problem for a state that it already holds. */
-    private void write(LeftState left) throws IOException {
+    /**
+     * Saves no quote, because an erasure cannot reach a server that is shut down. A full disk is no problem for a
+     * state that it already holds.
+     */
+    private void write(LeftState state) throws IOException {
+        LeftState left = state.withoutQuote();
         try {
             if (memory.read().filter(left::meansTheSameAs).isPresent()) {
                 return;

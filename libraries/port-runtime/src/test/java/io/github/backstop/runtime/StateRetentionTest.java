@@ -10,9 +10,10 @@ import io.github.backstop.runtime.retention.LeftState;
 import io.github.backstop.runtime.retention.StateFile;
 import io.github.backstop.runtime.support.PortFixture;
 import java.io.IOException;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -57,8 +58,8 @@ class StateRetentionTest {
         assertThat(after.port.state().kind()).isEqualTo(kept ? Kind.STOPPED : Kind.STARTED);
         if (kept) {
             assertThat(after.port.state().stoppedBy()).isEqualTo(by);
-            assertThat(after.port.state().reason()).isEqualTo(before.events.stream()
-                    .filter(event -> event.to().stoppedBy() == by).findFirst().orElseThrow().to().reason());
+            assertThat(after.port.state().reason()).isEqualTo(by.savedReason(before.events.stream()
+                    .filter(event -> event.to().stoppedBy() == by).findFirst().orElseThrow().to().reason()).plain());
             assertThat(after.lastEvent().text()).startsWith("BSTP0028W").contains(by.name());
         }
     }
@@ -87,7 +88,7 @@ class StateRetentionTest {
 
     @ParameterizedTest
     @EnumSource(names = {"POISON", "BEAN"})
-    void aKeptStopHasItsTextInAFieldOfItsOwnUntilItsMessageIsErased(StoppedBy by) {
+    void aKeptStopHoldsNoTextThatAnErasureCouldMiss(StoppedBy by) throws IOException {
         String text = "no account for Ana";
         PortFixture before = port("stateRetention", "ALL").open();
         Delivery delivery = (Delivery) before.port.enter();
@@ -103,19 +104,32 @@ class StateRetentionTest {
 
         ListenerPort after = port("stateRetention", "ALL").open().port;
 
-        for (ListenerPort port : List.of(before.port, after)) {
-            assertThat(port.history()).noneMatch(entry -> entry.text().contains(text))
-                    .anyMatch(entry -> entry.detail().contains(text));
-        }
-        assertThat(after.health().status().get("reason")).contains(PortFixture.POISON).doesNotContain(text);
-        assertThat(after.health().status().get("cause")).contains(text);
-        assertThat(after.erase(PortFixture.POISON + "0")).isFalse();
-        assertThat(after.erase(PortFixture.POISON)).isTrue();
+        assertThat(before.port.history()).noneMatch(entry -> entry.text().contains(text))
+                .anyMatch(entry -> entry.detail().contains(text));
+        assertThat(Files.readString(directory.resolve("orders.properties"))).doesNotContain(text);
+        assertThat(after.state().stoppedBy()).isEqualTo(by);
+        assertThat(after.health().status().get("reason")).contains(PortFixture.POISON);
         assertThat(after.state() + " " + after.history() + after.health().status()).doesNotContain(text);
-        after.close();
-        ListenerPort erased = port("stateRetention", "ALL").open().port;
-        assertThat(erased.state().stoppedBy()).isEqualTo(by);
-        assertThat(erased.state().reason()).contains(PortFixture.POISON).doesNotContain(text);
+    }
+
+    @Test
+    void anEarlierReleasesStopOpensWholeAndIsSavedWithoutItsText() throws IOException {
+        Path file = Files.writeString(directory.resolve("orders.properties"), """
+                port=orders
+                reason=the bean asked for it at message ID\\:414d5120\\: no account for Ana
+                scope=SERVER
+                since=2027-01-05T11\\:00\\:00Z
+                state=STOPPED
+                stoppedBy=BEAN
+                """);
+
+        ListenerPort port = port("stateRetention", "OPERATOR").open().port;
+
+        assertThat(port.state().stoppedBy()).isEqualTo(StoppedBy.BEAN);
+        assertThat(port.state().reason()).contains("no account for Ana");
+        assertThat(file).content().contains("414d5120").doesNotContain("Ana");
+        assertThat(port.erase("ID:414d5120")).isTrue();
+        assertThat(port.state().reason()).doesNotContain("Ana");
     }
 
     @Test

@@ -168,7 +168,7 @@ public final class ClusterMember implements PortEventListener, AutoCloseable {
 
     private MemberStop stop(StoppedBy by, String reason, Optional<FailedDelivery> failure) {
         return new MemberStop(0, name, by.name(), reason, failure.map(FailedDelivery::messageId).orElse(""),
-                failure.map(FailedDelivery::deliveryCount).orElse(0), clock.instant());
+                failure.map(FailedDelivery::deliveryCount).orElse(0), clock.instant()).withoutQuote();
     }
 
     // ---- what operators do
@@ -193,21 +193,6 @@ public final class ClusterMember implements PortEventListener, AutoCloseable {
             untold = null;
             state = state.withEndEverywhere();
             settled = state.lastGeneration();
-            news = true;
-        }
-        channel.wake();
-    }
-
-    /** Takes the exception's text out of a stop that this message has caused, and replaces the publication. */
-    public void erase(String messageId) {
-        synchronized (this) {
-            if (untold != null && untold.isAbout(messageId)) {
-                untold = untold.withoutQuote();
-            }
-            if (state.last() == null || !state.last().isAbout(messageId)) {
-                return;
-            }
-            state = state.withoutQuote();
             news = true;
         }
         channel.wake();
@@ -290,9 +275,9 @@ public final class ClusterMember implements PortEventListener, AutoCloseable {
                 return;
             }
             heard = true;
-            state = state.merge(said);
-            // Whoever said it did not know all. An earlier release would answer an erased text with the whole, for ever.
-            says = !state.withoutQuote().equals(said.withoutQuote());
+            state = state.merge(said.withoutQuote());
+            // Whoever said it did not know all, or it is a retained publication of 0.14.0 or earlier with a quote.
+            says = !state.equals(said);
             news |= says;
             stop = state.inForce().filter(last -> last.generation() > settled);
             settled = stop.map(MemberStop::generation).orElse(settled);

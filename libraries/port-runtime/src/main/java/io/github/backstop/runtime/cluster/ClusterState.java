@@ -18,10 +18,8 @@ public record ClusterState(MemberStop last, long ended, long everywhere) {
     /** So that there is a next one for longer than anybody will live. */
     static final long HIGHEST_GENERATION = Long.MAX_VALUE / 2;
 
-    /** Of two forms of one stop the shorter wins, so that an erased text does not come back. */
     private static final Comparator<MemberStop> ORDER = Comparator.nullsFirst(
-            Comparator.comparingLong(MemberStop::generation).thenComparing(stop -> stop.withoutQuote().toString())
-                    .thenComparingInt(stop -> -stop.reason().length()).thenComparing(MemberStop::reason));
+            Comparator.comparingLong(MemberStop::generation).thenComparing(MemberStop::toString));
 
     /** The stop that a member who joins now has to obey. */
     public Optional<MemberStop> inForce() {

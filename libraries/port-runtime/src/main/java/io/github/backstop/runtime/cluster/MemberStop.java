@@ -24,10 +24,7 @@ public record MemberStop(long generation, String member, String by, String reaso
         return why().between(member + " was stopped (" + by + ", " + at + "): ", "");
     }
 
-    boolean isAbout(String id) {
-        return messageId.equals(id) || Sentence.names(why().plain(), id);
-    }
-
+    /** An erasure could not reach the retained publication while no member runs. */
     MemberStop withoutQuote() {
         return new MemberStop(generation, member, by, why().plain(), messageId, deliveryCount, at);
     }

@@ -26,7 +26,7 @@ public record LeftState(StoppedBy by, Instant since, String reason, boolean byFl
 
     /** Returns this stop without the exception or the bean's reason that it quotes. */
     public LeftState withoutQuote() {
-        return new LeftState(by, since, by.savedReason(reason).plain(), byFleet);
+        return isStarted() ? this : new LeftState(by, since, by.savedReason(reason).plain(), byFleet);
     }
 
     public boolean isStarted() {

@@ -14,6 +14,7 @@ import io.github.backstop.runtime.support.PortFixture;
 import java.io.IOException;
 import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -102,36 +103,31 @@ class ClusterMemberTest {
     }
 
     @Test
-    void anErasureOnOneMemberClearsThePublicationAndKeepsTheStop() {
+    void thePublicationHoldsNoTextThatAnErasureCouldMiss() {
         PortFixture one = started("one");
         PortFixture two = started("two");
         failWithAText(one);
         settle();
-        two.port.erase("ID:other");
-        assertThat(topic.published()).singleElement().asString().contains("Adams");
-
-        two.port.erase(PortFixture.POISON);
-
-        assertThat(topic.published()).hasSize(2).last().asString().doesNotContain("Adams");
         PortFixture late = member("late").open();
         settle();
+
+        assertThat(topic.published()).singleElement().asString().doesNotContain("Adams");
         assertStoppedAsMember(late);
         assertThat(List.of(two, late)).allSatisfy(member ->
                 assertThat(member.port.state().reason()).contains(PortFixture.POISON).doesNotContain("Adams"));
     }
 
     @Test
-    void anEarlierReleaseThatRepeatsAnErasedTextIsNotAnswered() {
-        PortFixture one = started("one");
-        failWithAText(one);
+    void anEarlierReleasesPublicationIsReplacedByOneWithoutItsText() {
+        topic.publish(StateText.of(ClusterState.EMPTY.with(new MemberStop(1, "one", "BEAN",
+                "the bean asked for it: of Ms Adams", PortFixture.POISON, 1, Instant.EPOCH))));
+
+        PortFixture two = member("two").open();
         settle();
-        one.port.erase(PortFixture.POISON);
 
-        topic.publish(topic.published().get(0));
-        assertThat(topic.published()).hasSize(3);
-
-        one.port.erase(PortFixture.POISON);
-        assertThat(topic.published()).last().asString().doesNotContain("Adams");
+        assertStoppedAsMember(two);
+        assertThat(two.port.state().reason()).doesNotContain("Adams");
+        assertThat(topic.published()).hasSize(2).last().asString().contains("asked for it").doesNotContain("Adams");
     }
 
     @Test
