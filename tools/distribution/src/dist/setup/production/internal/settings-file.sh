@@ -7,6 +7,12 @@ if LC_ALL=C grep -qE "$(printf '\r|^\357\273\277|^\377\376|^\376\377')" "$settin
 fi
 if ! errors=$(sh -eu "$settings" 2>&1 > /dev/null < /dev/null) || [ -n "$errors" ]; then
   number=$(printf '%s\n' "$errors" | sed -n '1s/^[^:]*:[ a-z]*\([0-9][0-9]*\):.*/\1/p')
+  invisible=$(LC_ALL=C awk -v codes='00A0 00AD 200B 202F 2060 3000 FEFF' \
+    -v bytes="$(printf '\302\240,\302\255,\342\200\213,\342\200\257,\342\201\240,\343\200\200,\357\273\277')" '
+    BEGIN { count = split(codes, code, " "); split(bytes, byte, ",") }
+    NR == '"${number:-0}"' { for (i = 1; i <= count; i++) if (at = index($0, byte[i])) {
+      print "line " NR ", byte " at ": U+" code[i]; exit } }' "$settings")
+  [ -z "$invisible" ] || fail "$settings has an invisible character in $invisible; remove it, or type a plain space"
   fail "$settings has an error${number:+ in or before line $number}; put each value in single quotes"
 fi
 

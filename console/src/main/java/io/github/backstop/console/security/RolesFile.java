@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.console.security;
 
+import io.github.backstop.formats.text.InvisibleCharacters;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -52,28 +53,29 @@ final class RolesFile {
     }
 
     private static List<Grant> read(Path file) throws IOException {
-        List<String> lines = SettingsFile.read(file, MAX_BYTES, "#").lines().map(String::strip).toList();
+        List<String> lines = SettingsFile.read(file, MAX_BYTES, "#").lines().toList();
         List<Grant> grants = new ArrayList<>();
         for (int i = 0; i < lines.size(); i++) {
-            if (!lines.get(i).isEmpty() && !lines.get(i).startsWith("#")) {
-                grants.add(grant(lines.get(i), i + 1));
+            String line = InvisibleCharacters.strip(lines.get(i));
+            if (!line.isEmpty() && !line.startsWith("#")) {
+                grants.add(grant(line, i + 1, InvisibleCharacters.noteOn(lines.get(i))));
             }
         }
         return grants;
     }
 
-    private static Grant grant(String line, int number) throws IOException {
+    private static Grant grant(String line, int number, String note) throws IOException {
         Matcher parts = LINE.matcher(line);
         if (!parts.matches()) {
             throw new IOException("line " + number + ": expected viewer or operator, group or user, a name, a colon "
-                    + "and ports, as in 'operator group payments: LP.PAYMENTS, LP.REFUNDS.*'");
+                    + "and ports, as in 'operator group payments: LP.PAYMENTS, LP.REFUNDS.*'" + note);
         }
-        List<String> ports = Stream.of(parts.group(4).split(",", -1)).map(String::strip).toList();
+        List<String> ports = Stream.of(parts.group(4).split(",", -1)).map(InvisibleCharacters::strip).toList();
         if (ports.stream().anyMatch(port -> port.isEmpty() || !port.matches("[^*#]*\\*?"))) {
             throw new IOException("line " + number + ": separate ports with commas; a star may only end a name, "
-                    + "and a comment needs a line of its own");
+                    + "and a comment needs a line of its own" + note);
         }
-        return new Grant(parts.group(2).equals("group"), parts.group(3).strip(),
+        return new Grant(parts.group(2).equals("group"), InvisibleCharacters.strip(parts.group(3)),
                 PortRoles.of(parts.group(1).equals("operator"), ports));
     }
 }

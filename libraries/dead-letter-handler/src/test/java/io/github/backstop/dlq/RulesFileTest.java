@@ -43,6 +43,12 @@ class RulesFileTest {
     }
 
     @Test
+    void anInvisibleCharacterIsNamedWithItsPlace() {
+        assertThatThrownBy(() -> action("WAIT(NO)\nACTION(RETRY)\u200b", StandardCharsets.UTF_8))
+                .hasMessageContainingAll("line 2", "column 14 has the invisible character U+200B");
+    }
+
+    @Test
     void anOversizeTableIsRefusedWithTheLimit() {
         assertThatThrownBy(() -> action("*\n".repeat(600_000), StandardCharsets.UTF_8))
                 .hasMessageContainingAll("dlq.rul", "1 MiB");

@@ -2,6 +2,7 @@
 package io.github.backstop.connector;
 
 import io.github.backstop.common.property.Spelling;
+import io.github.backstop.formats.text.InvisibleCharacters;
 import io.github.backstop.formats.text.TextFormat;
 import io.github.backstop.formats.text.TextReader;
 import java.io.IOException;
@@ -28,7 +29,7 @@ public final class ConnectionFile {
         try (TextReader reader = TextReader.open(file, FORMAT)) {
             for (String line = reader.readLine(); line != null; line = reader.readLine()) {
                 if (!line.isBlank() && !line.strip().startsWith("#")) {
-                    add(properties, line.strip(), reader);
+                    add(properties, line, reader);
                 }
             }
         }
@@ -39,9 +40,13 @@ public final class ConnectionFile {
     }
 
     private static void add(Map<String, String> properties, String line, TextReader reader) throws IOException {
-        String[] pair = line.split("\\s*=\\s*", 2);
+        String[] pair = line.strip().split("\\s*=\\s*", 2);
         if (pair.length < 2 || !pair[0].matches("\\w+") || pair[1].chars().anyMatch(Character::isISOControl)) {
-            throw reader.error("expected name=value");
+            throw reader.error("expected name=value" + InvisibleCharacters.noteOn(line));
+        }
+        if (!pair[1].equals(InvisibleCharacters.strip(pair[1]))) {
+            throw reader.error("remove what is invisible around the value, or put the value in double quotes"
+                    + InvisibleCharacters.noteOn(line));
         }
         String name = ConnectionProperties.ALIASES.getOrDefault(pair[0], pair[0]);
         if (ConnectionProperties.TABLE.find(name).isEmpty()) {

@@ -29,9 +29,18 @@ class ConnectionFileTest {
                 .isEqualTo(Map.of("userName", "app", "password", "a#b=c", "sslKeyStore", "C:\\tls\\new.p12"));
     }
 
+    @Test
+    void quotesKeepAnInvisibleCharacter() throws IOException {
+        Path file = Files.writeString(directory.resolve("qm1"), "password=\"sesame\u00a0\"");
+
+        assertThat(ConnectionFile.read(file)).isEqualTo(Map.of("password", "sesame\u00a0"));
+    }
+
     @ParameterizedTest
     @CsvSource({"sesame, expected name=value", "pasword=sesame, did you mean password?", "'', sets no property",
-        "password=sesame;password=sesame, is set twice"})
+        "password=sesame;password=sesame, is set twice",
+        "password\u00a0=sesame, column 9 has the invisible character U+00A0",
+        "password=sesame\u200b, column 16 has the invisible character U+200B"})
     void namesTheMistakeButNotTheValue(String lines, String message) throws IOException {
         Path file = Files.write(directory.resolve("qm1"), List.of(lines.split(";")));
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.qmgr.broker;
 
+import io.github.backstop.formats.text.InvisibleCharacters;
 import java.util.EnumMap;
 import java.util.Map;
 
@@ -14,6 +15,7 @@ final class StanzaReader {
     private boolean inside;
     private boolean otherStanza;
     private int number;
+    private String written = "";
 
     /** @throws IllegalArgumentException with line, key and what is allowed */
     Map<StanzaKey, String> read(String text) {
@@ -29,7 +31,8 @@ final class StanzaReader {
 
     private void line(String raw) {
         number++;
-        String line = raw.strip();
+        written = raw;
+        String line = InvisibleCharacters.strip(raw);
         if (line.isEmpty() || line.startsWith("#") || line.startsWith(";")) {
             return;
         }
@@ -60,6 +63,6 @@ final class StanzaReader {
     }
 
     private IllegalArgumentException bad(String what) {
-        return new IllegalArgumentException("line " + number + ": " + what);
+        return new IllegalArgumentException("line " + number + ": " + what + InvisibleCharacters.noteOn(written));
     }
 }

@@ -58,6 +58,10 @@ public final class MqscException extends RuntimeException {
         return new MqscException(source, this);
     }
 
+    MqscException with(String note) {
+        return note.isEmpty() ? this : new MqscException(line, word, what() + note, message);
+    }
+
     Message message() {
         return message;
     }

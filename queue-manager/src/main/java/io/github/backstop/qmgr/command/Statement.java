@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.qmgr.command;
 
+import io.github.backstop.formats.text.InvisibleCharacters;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -51,6 +52,7 @@ record Statement(Token verb, Token noun, Token name, List<Parameter> parameters)
 
     /** Passes on the commands of a script, up to END. After an error, also one of {@code each}, it reads on. */
     static void read(String script, Consumer<Statement> each, Consumer<MqscException> errors) {
+        InvisibleCharacters invisible = new InvisibleCharacters(script);
         LogicalLine.readWhile(script, line -> {
             try {
                 Reader reader = new Reader(Tokenizer.tokens(line));
@@ -62,7 +64,7 @@ record Statement(Token verb, Token noun, Token name, List<Parameter> parameters)
                     each.accept(statement);
                 }
             } catch (MqscException e) {
-                errors.accept(e);
+                errors.accept(e.with(invisible.noteOnLine(e.line())));
             }
             return true;
         });

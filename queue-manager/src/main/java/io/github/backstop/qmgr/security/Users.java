@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.qmgr.security;
 
+import io.github.backstop.formats.text.InvisibleCharacters;
 import io.github.backstop.formats.text.TextFormat;
 import io.github.backstop.formats.text.TextReader;
 import io.github.backstop.qmgr.queue.CoreMessage;
@@ -13,6 +14,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * The queue manager's own users, in place of those of an operating system. A file of them has one a line,
@@ -80,21 +82,27 @@ public final class Users {
         int number = 0;
         for (String line : TextReader.readString(file, FORMAT).lines().toList()) {
             number++;
-            if (line.isBlank() || line.strip().startsWith("#")) {
+            String entry = InvisibleCharacters.strip(line);
+            if (entry.isEmpty() || entry.startsWith("#")) {
                 continue;
             }
-            String[] parts = line.strip().split(":", -1);
+            String[] parts = stripped(entry.split(":", -1));
             try {
                 if (parts.length != 3) {
                     throw new IllegalArgumentException("not name:group,group:hash");
                 }
-                Set<String> groups = parts[1].isEmpty() ? Set.of() : Set.of(parts[1].split(","));
+                Set<String> groups = parts[1].isEmpty() ? Set.of() : Set.of(stripped(parts[1].split(",")));
                 read.put(parts[0], user(parts[0], groups, PasswordHash.parse(parts[2])));
             } catch (IllegalArgumentException e) {
-                throw new IllegalArgumentException(file + " line " + number + ": " + e.getMessage());
+                throw new IllegalArgumentException(file + " line " + number + ": " + e.getMessage()
+                        + InvisibleCharacters.noteOn(line));
             }
         }
         return read;
+    }
+
+    private static String[] stripped(String[] words) {
+        return Stream.of(words).map(InvisibleCharacters::strip).toArray(String[]::new);
     }
 
     private static User user(String name, Set<String> groups, PasswordHash password) {

@@ -95,6 +95,7 @@ class SaveSettingsTest {
             server.env      | A='secret\\nB=1' | OWN=1                                | A has a line break
             server.env      | A='secret${b}'   | OWN=1                                | A contains ${
             server.env      | A='secret        | OWN=1                                | has an error
+            server.env      | export\u00a0A=secret | OWN=1                           | line 1, byte 7: U+00A0
             server.env      | A=secret         | A=older                              | remove it from one
             server.env      | A=secret         | # End of the values from settings.sh | has lost a comment
             server.env      | ""               | OWN=1                                | sets no variable

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.dlq.rules;
 
+import io.github.backstop.formats.text.InvisibleCharacters;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -10,9 +11,15 @@ public final class InvalidRulesException extends RuntimeException {
 
     private final transient List<Problem> problems;
 
-    InvalidRulesException(List<Problem> problems) {
+    private InvalidRulesException(List<Problem> problems) {
         super(problems.stream().map(Problem::toString).collect(Collectors.joining("\n")));
         this.problems = List.copyOf(problems);
+    }
+
+    static InvalidRulesException of(String table, List<Problem> problems) {
+        InvisibleCharacters invisible = new InvisibleCharacters(table);
+        return new InvalidRulesException(problems.stream().map(problem -> new Problem(problem.line(), problem.word(),
+                problem.text() + invisible.noteOnLine(problem.line()))).toList());
     }
 
     /** At most one for each entry of the table, in its order. */

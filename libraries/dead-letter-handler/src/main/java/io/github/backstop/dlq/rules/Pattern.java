@@ -59,7 +59,7 @@ public final class Pattern {
             problems.add(mistake.problem());
         }
         if (!problems.isEmpty()) {
-            throw new InvalidRulesException(problems);
+            throw InvalidRulesException.of(text, problems);
         }
         return ANY;
     }

@@ -38,7 +38,7 @@ public record RulesTable(ControlData control, List<Rule> rules) {
             problems.add(new Problem(Math.max(1, (int) table.lines().count()), "", "the table has no rule"));
         }
         if (!problems.isEmpty()) {
-            throw new InvalidRulesException(problems);
+            throw InvalidRulesException.of(table, problems);
         }
         return new RulesTable(control, rules);
     }

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.migration.application;
 
+import io.github.backstop.formats.text.XmlRefusal;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.StringWriter;
@@ -24,6 +26,7 @@ import org.w3c.dom.Element;
 import org.w3c.dom.Node;
 import org.w3c.dom.NodeList;
 import org.xml.sax.SAXException;
+import org.xml.sax.SAXParseException;
 import org.xml.sax.helpers.DefaultHandler;
 
 /** Reads and writes the XML files that are edited. Nothing outside a file is read. */
@@ -32,6 +35,7 @@ public final class XmlDocuments {
     private XmlDocuments() { }
 
     public static Element parse(InputStream in) throws IOException {
+        byte[] xml = in.readAllBytes();
         try {
             DocumentBuilderFactory parsers = DocumentBuilderFactory.newDefaultNSInstance();
             parsers.setFeature(XMLConstants.FEATURE_SECURE_PROCESSING, true);
@@ -39,7 +43,9 @@ public final class XmlDocuments {
             parsers.setAttribute("jdk.xml.maxElementDepth", "200");
             DocumentBuilder parser = parsers.newDocumentBuilder();
             parser.setErrorHandler(new DefaultHandler()); // the default one prints
-            return parser.parse(in).getDocumentElement();
+            return parser.parse(new ByteArrayInputStream(xml)).getDocumentElement();
+        } catch (SAXParseException e) {
+            throw new IOException(XmlRefusal.cause(xml, e.getLineNumber(), e.getMessage()), e);
         } catch (ParserConfigurationException | SAXException e) {
             throw new IOException(e.getMessage(), e);
         }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.migration.cell;
 
+import io.github.backstop.formats.text.InvisibleCharacters;
 import io.github.backstop.formats.text.TextFileException;
 import io.github.backstop.formats.text.TextFormat;
 import io.github.backstop.formats.text.TextReader;
@@ -46,7 +47,7 @@ final class CliScript {
             StringBuilder command = new StringBuilder();
             Source start = new Source(file.getFileName(), 1);
             for (String line = reader.readLine(); line != null; line = reader.readLine()) {
-                String text = XmlFile.oneLine(line).strip();
+                String text = InvisibleCharacters.strip(XmlFile.oneLine(line));
                 start = command.isEmpty() ? new Source(file.getFileName(), reader.lineNumber()) : start;
                 if (!text.startsWith("#")) {
                     command.append(text, 0, text.length() - (text.endsWith("\\") ? 1 : 0));

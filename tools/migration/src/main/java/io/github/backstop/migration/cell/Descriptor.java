@@ -40,6 +40,6 @@ public final class Descriptor {
     }
 
     XmlElement parse() throws UnreadableCellException {
-        return XmlFile.parse(shown, open());
+        return XmlFile.parse(shown, bytes);
     }
 }

@@ -45,7 +45,7 @@ final class Inputs {
             return Optional.empty();
         } else if (start.isBlank()) {
             throw new UnreadableCellException(input + ": the file is empty");
-        } else if (start.matches("(?s)[^\\w#<]*<.*")) {
+        } else if (name.endsWith(".xml") || start.matches("(?s)[^\\w#<]*<.*")) {
             return Optional.of(xml(input, archives));
         } else if (name.endsWith(".cli") || (start.contains("/subsystem=resource-adapters")
                 && !start.startsWith("#!"))) {

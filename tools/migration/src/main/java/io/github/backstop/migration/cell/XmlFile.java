@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.migration.cell;
 
-import java.io.InputStream;
+import io.github.backstop.formats.text.XmlRefusal;
+import java.io.ByteArrayInputStream;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -36,7 +37,7 @@ final class XmlFile {
         return Descriptor.read(base, file).parse();
     }
 
-    static XmlElement parse(Path shown, InputStream bytes) throws UnreadableCellException {
+    static XmlElement parse(Path shown, byte[] bytes) throws UnreadableCellException {
         return new XmlFile(shown).read(bytes);
     }
 
@@ -45,9 +46,9 @@ final class XmlFile {
         return CONTROL.matcher(text).replaceAll(" ");
     }
 
-    private XmlElement read(InputStream bytes) throws UnreadableCellException {
+    private XmlElement read(byte[] bytes) throws UnreadableCellException {
         try {
-            XMLStreamReader reader = factory().createXMLStreamReader(bytes);
+            XMLStreamReader reader = factory().createXMLStreamReader(new ByteArrayInputStream(bytes));
             try {
                 while (reader.hasNext()) {
                     take(reader.next(), reader);
@@ -57,8 +58,9 @@ final class XmlFile {
             }
         } catch (XMLStreamException e) {
             Location at = e.getLocation();
-            throw new UnreadableCellException(new Source(shown, at == null ? 1 : at.getLineNumber()),
-                    "not well-formed XML: " + firstLine(e));
+            int line = at == null ? 1 : at.getLineNumber();
+            throw new UnreadableCellException(new Source(shown, line),
+                    "not well-formed XML: " + XmlRefusal.cause(bytes, line, firstLine(e)));
         }
         return root;
     }

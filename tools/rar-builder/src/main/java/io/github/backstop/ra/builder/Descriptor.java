@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.builder;
 
+import io.github.backstop.formats.text.XmlRefusal;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -18,6 +19,7 @@ import org.w3c.dom.Element;
 import org.w3c.dom.Node;
 import org.w3c.dom.NodeList;
 import org.xml.sax.SAXException;
+import org.xml.sax.SAXParseException;
 import org.xml.sax.helpers.DefaultHandler;
 
 /** A RAR's ra.xml: which classes it names, and the same with others and with more properties. */
@@ -42,6 +44,9 @@ final class Descriptor {
             DocumentBuilder builder = factory.newDocumentBuilder();
             builder.setErrorHandler(new DefaultHandler()); // throws, and prints nothing
             return new Descriptor(builder.parse(new ByteArrayInputStream(raXml)));
+        } catch (SAXParseException e) {
+            throw new RefusedRarException(Archive.DESCRIPTOR + " cannot be read: "
+                    + XmlRefusal.cause(raXml, e.getLineNumber(), e.getMessage()), e);
         } catch (SAXException | IOException | ParserConfigurationException e) {
             throw new RefusedRarException(Archive.DESCRIPTOR + " cannot be read: " + e.getMessage(), e);
         }
