@@ -45,11 +45,11 @@ final class FaultyConnection implements MqConnection {
         check(verb, objects.getOrDefault(handle, ""));
     }
 
-    private void checkPut(PutOptions options, Runnable check) {
+    private void checkPut(int handle, MessageDescriptor descriptor, PutOptions options, Runnable check) {
         try {
             check.run();
         } catch (MqiException e) {
-            delegate.putFailed(options);
+            delegate.putFailed(handle, descriptor, options);
             throw e;
         }
     }
@@ -120,7 +120,7 @@ final class FaultyConnection implements MqConnection {
 
     @Override
     public PutResult put(int handle, MessageDescriptor descriptor, PutOptions options, byte[] data) {
-        checkPut(options, () -> check(Verb.MQPUT, handle));
+        checkPut(handle, descriptor, options, () -> check(Verb.MQPUT, handle));
         return delegate.put(handle, descriptor, options, data);
     }
 
@@ -131,7 +131,7 @@ final class FaultyConnection implements MqConnection {
 
     @Override
     public PutResult putOne(ObjectDescriptor object, MessageDescriptor descriptor, PutOptions options, byte[] data) {
-        checkPut(options, () -> {
+        checkPut(0, descriptor, options, () -> {
             check(Verb.MQPUT1, object.name());
             check(Verb.MQPUT, object.name());
         });

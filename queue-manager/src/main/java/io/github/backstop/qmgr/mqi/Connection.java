@@ -269,15 +269,15 @@ final class Connection implements MqConnection {
             checkAlive(options.options());
             return puts.put(handle, descriptor, options, data);
         } catch (MqiException e) {
-            putFailed(options);
+            putFailed(handle, descriptor, options);
             throw e;
         }
     }
 
-    /** Nobody hears of the failure of an asynchronous put: its unit of work must not be committed without it. */
+    /** A unit of work is not committed without a persistent message. Only MQSTAT tells of any other that is lost. */
     @Override
-    public void putFailed(PutOptions options) {
-        if (options.has(PutOptions.ASYNC_RESPONSE | PutOptions.SYNCPOINT)) {
+    public void putFailed(int handle, MessageDescriptor descriptor, PutOptions options) {
+        if (options.has(PutOptions.ASYNC_RESPONSE | PutOptions.SYNCPOINT) && puts.mayBePersistent(handle, descriptor)) {
             xa.unitOfWork().doom();
         }
     }
@@ -288,7 +288,7 @@ final class Connection implements MqConnection {
             checkAlive(options.options());
             return puts.putOne(object, descriptor, options, data);
         } catch (MqiException e) {
-            putFailed(options);
+            putFailed(0, descriptor, options);
             throw e;
         }
     }

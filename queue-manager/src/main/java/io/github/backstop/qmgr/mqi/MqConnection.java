@@ -72,8 +72,12 @@ public interface MqConnection {
 
     PutResult putOne(ObjectDescriptor object, MessageDescriptor descriptor, PutOptions options, byte[] data);
 
-    /** A put failed before it came here: its unit of work is treated as if it had failed here. */
-    default void putFailed(PutOptions options) {
+    /**
+     * A put failed before it came here: its unit of work is treated as if it had failed here.
+     *
+     * @param handle 0 for MQPUT1
+     */
+    default void putFailed(int handle, MessageDescriptor descriptor, PutOptions options) {
     }
 
     /**

@@ -49,6 +49,14 @@ final class PutCalls {
         return put(queue, descriptor, options, data);
     }
 
+    /** Without an open queue to take the default from, a message that leaves it to the default counts as one. */
+    boolean mayBePersistent(int handle, MessageDescriptor descriptor) {
+        if (handles.has(handle) && handles.get(handle) instanceof QueueHandle queue) {
+            return Putting.persistence(queue, descriptor) != 0;
+        }
+        return descriptor.persistence() != 0;
+    }
+
     private static void checkHandlePut(PutOptions options) {
         if (options.has(PutOptions.ALTERNATE_USER_AUTHORITY)) {
             throw MqiException.because(ReasonCode.OPTIONS_ERROR,

@@ -98,7 +98,7 @@ final class Putting {
         return same ? stored : ReplyQueue.answer(put, stored).messageFlags(put.messageFlags()).build();
     }
 
-    private static int persistence(QueueHandle to, MessageDescriptor descriptor) {
+    static int persistence(QueueHandle to, MessageDescriptor descriptor) {
         return descriptor.persistence() == 2 ? to.opened().attributes().number(Attribute.DEFPSIST)
                 : descriptor.persistence();
     }

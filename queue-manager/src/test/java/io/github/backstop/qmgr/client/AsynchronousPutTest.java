@@ -18,7 +18,7 @@ import jakarta.jms.Session;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Puts without an answer: MQSTAT tells how they went, and a unit of work with a failed one is not committed. */
+/** Puts without an answer: MQSTAT tells how they went, and a failed persistent one backs out its unit of work. */
 @ClientTest
 class AsynchronousPutTest {
 
@@ -58,8 +58,21 @@ class AsynchronousPutTest {
     }
 
     @Test
-    void aUnitOfWorkWithAFailedPutIsBackedOut() throws Exception {
-        Queues queues = MQ.queues().mqsc("ALTER QLOCAL(${SRC}) MAXDEPTH(1)");
+    void aUnitOfWorkWithAFailedNonPersistentPutIsCommittedWithoutIt() throws Exception {
+        Queues queues = MQ.queues().mqsc("ALTER QLOCAL(${SRC}) MAXDEPTH(1) DEFPSIST(NO)");
+        MQQueueManager connection = connect();
+        MQQueue queue = connection.accessQueue(queues.source(), CMQC.MQOO_OUTPUT);
+        put(queue, CMQC.MQPMO_SYNCPOINT, 4);
+        put(queue, CMQC.MQPMO_SYNCPOINT, 4);
+        connection.commit();
+        assertThat(queues.depth(queues.source())).isEqualTo(1);
+        assertThat(connection.getAsyncStatus().reasonCode).isEqualTo(CMQC.MQRC_Q_FULL);
+        connection.disconnect();
+    }
+
+    @Test
+    void aUnitOfWorkWithAFailedPersistentPutIsBackedOut() throws Exception {
+        Queues queues = MQ.queues().mqsc("ALTER QLOCAL(${SRC}) MAXDEPTH(1) DEFPSIST(YES)");
         MQQueueManager connection = connect();
         MQQueue queue = connection.accessQueue(queues.source(), CMQC.MQOO_OUTPUT);
         put(queue, CMQC.MQPMO_SYNCPOINT, 4);
