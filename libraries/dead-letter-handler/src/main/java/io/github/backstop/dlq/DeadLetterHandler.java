@@ -12,7 +12,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * Works through a dead-letter queue by a rules table (C-36): each message in a unit of work of its own. {@link #run} is
+ * Works through a dead-letter queue by a rules table (C-36), in the order of the queue. {@link #run} is
  * for one thread; {@link #cancel} for any.
  */
 public final class DeadLetterHandler {
@@ -29,6 +29,7 @@ public final class DeadLetterHandler {
     private volatile boolean cancelled;
     private int taken;
     private int refused;
+    private long idleSince;
 
     /**
      * @param manager used by nobody else meanwhile
@@ -49,7 +50,7 @@ public final class DeadLetterHandler {
         this.report = report;
     }
 
-    /** Ends {@link #run} after the message that is being handled, within a second. */
+    /** Ends {@link #run} after the current unit of work. */
     public void cancel() {
         cancelled = true;
     }
@@ -82,6 +83,7 @@ public final class DeadLetterHandler {
                 handle(next.get(), letters);
                 next = letters.next(0);
             }
+            letters.flush(() -> cancelled);
             if (!cancelled) {
                 standing.wholeQueueSeen();
             }
@@ -90,24 +92,23 @@ public final class DeadLetterHandler {
     }
 
     private void work(DeadLetterQueue letters) throws MQException {
-        long idleSince = System.nanoTime();
+        idleSince = System.nanoTime();
         long lookedFrom = idleSince;
         int wait = 0;
         while (!cancelled) {
-            Optional<Letter> next = letters.next(wait);
+            Optional<Letter> next = letters.next(letters.scheduled() > 0 ? 0 : wait);
             if (next.isPresent()) {
-                if (handle(next.get(), letters)) {
-                    idleSince = System.nanoTime();
-                }
+                handle(next.get(), letters);
                 continue;
             }
+            letters.flush(() -> cancelled);
             if (wait == 0) { // the queue was looked through from its beginning
                 standing.wholeQueueSeen();
                 letters.closeTargets();
                 wait = LOOK;
             }
             long untilNext = standing.untilNext();
-            if (untilNext < 0 && isOver(idleSince)) {
+            if (untilNext < 0 && isOver()) {
                 return;
             }
             if (untilNext == 0 || System.nanoTime() - lookedFrom >= TimeUnit.SECONDS.toNanos(interval())) {
@@ -122,57 +123,67 @@ public final class DeadLetterHandler {
         return Math.max(LEAST_INTERVAL, table.control().retryInterval());
     }
 
-    private boolean isOver(long idleSince) {
+    private boolean isOver() {
         int seconds = table.control().waitInterval();
         return seconds != ControlData.FOR_EVER && System.nanoTime() - idleSince >= TimeUnit.SECONDS.toNanos(seconds);
     }
 
-    /** Whether the message has left the queue. */
-    private boolean handle(Letter letter, DeadLetterQueue letters) throws MQException {
+    /** The first try may share a unit of work with those of the next messages. */
+    private void handle(Letter letter, DeadLetterQueue letters) throws MQException {
         String key = letter.key() + letters.currentName().qualifier();
         if (!standing.isDue(key)) {
-            return false;
+            return;
         }
         if (letter.header().isEmpty()) {
             say(HandlerMessage.NO_HEADER, letter.messageId());
             standing.stays(key);
-            return false;
+            return;
         }
-        Attempt attempt = standing.of(key);
-        while (!cancelled) {
-            attempt = table.next(letter.facts(), attempt);
-            Action action = table.action(attempt);
-            if (action.kind() == Action.Kind.IGNORE) {
-                say(HandlerMessage.LEFT, letter.messageId(), reason(letter), destination(letter), attempt.isNoneLeft()
-                        ? "no rule is left for it" : "the rule in line " + line(attempt) + " ignores it");
-                standing.stays(key);
-                return false;
-            }
-            Outcome outcome = letters.perform(action, letter);
-            if (outcome.kind() != Outcome.Kind.REFUSED) {
-                standing.left(key);
-                return leaves(letter, attempt, outcome);
-            }
+        Attempt attempt = table.next(letter.facts(), standing.of(key));
+        if (!ignores(letter, key, attempt)) {
+            letters.schedule(table.action(attempt), letter, () -> cancelled,
+                    outcome -> goOn(letter, key, attempt, outcome, letters));
+        }
+    }
+
+    /** Tries the next rules, for as long as the message is refused. */
+    private void goOn(Letter letter, String key, Attempt first, Outcome ofFirst, DeadLetterQueue letters)
+            throws MQException {
+        Attempt attempt = first;
+        Outcome outcome = ofFirst;
+        while (outcome.kind() == Outcome.Kind.REFUSED) {
             refused++;
+            Action action = table.action(attempt);
             boolean again = table.isTriedAgain(attempt);
             say(HandlerMessage.REFUSED, letter.messageId(), reason(letter), destination(letter), line(attempt), action,
                     outcome.where(), refusal(outcome), again ? "again in " + table.control().retryInterval()
                             + " seconds, try " + attempt.tries() + " of " + action.tries() : "on to the next rule");
             standing.triedAgain(key, attempt, table.control().retryInterval());
-            if (again) {
-                return false;
+            if (again || cancelled) {
+                return;
             }
+            attempt = table.next(letter.facts(), attempt);
+            if (ignores(letter, key, attempt)) {
+                return;
+            }
+            outcome = letters.perform(table.action(attempt), letter);
         }
-        return false;
+        standing.left(key);
+        if (outcome.kind() == Outcome.Kind.DONE) {
+            taken++;
+            idleSince = System.nanoTime();
+            say(HandlerMessage.DONE, letter.messageId(), reason(letter), destination(letter), line(attempt),
+                    table.action(attempt), outcome.where());
+        }
     }
 
-    private boolean leaves(Letter letter, Attempt attempt, Outcome outcome) {
-        if (outcome.kind() == Outcome.Kind.GONE) {
+    private boolean ignores(Letter letter, String key, Attempt attempt) {
+        if (table.action(attempt).kind() != Action.Kind.IGNORE) {
             return false;
         }
-        taken++;
-        say(HandlerMessage.DONE, letter.messageId(), reason(letter), destination(letter), line(attempt),
-                table.action(attempt), outcome.where());
+        say(HandlerMessage.LEFT, letter.messageId(), reason(letter), destination(letter), attempt.isNoneLeft()
+                ? "no rule is left for it" : "the rule in line " + line(attempt) + " ignores it");
+        standing.stays(key);
         return true;
     }
 

@@ -6,6 +6,8 @@ import java.util.concurrent.TimeUnit;
 
 /** Lets so many a second through, evenly, until somebody cancels: that ends a wait at once. */
 public final class Pace {
+    /** The rate that stands for full speed where 0 is refused. */
+    private static final double FULL_SPEED = 1_000_000;
     private static final double SECOND = TimeUnit.SECONDS.toNanos(1);
 
     private final CountDownLatch cancelled = new CountDownLatch(1);
@@ -14,8 +16,13 @@ public final class Pace {
 
     /** @param perSecond 0: all */
     public Pace(double perSecond) {
-        nanoseconds = perSecond == 0 ? 0 : (long) (SECOND / perSecond);
+        nanoseconds = perSecond == 0 || perSecond >= FULL_SPEED ? 0 : (long) (SECOND / perSecond);
         next = System.nanoTime();
+    }
+
+    /** Returns whether there is a rate to keep, which a batch would exceed. */
+    public boolean isLimited() {
+        return nanoseconds > 0;
     }
 
     public void cancel() {

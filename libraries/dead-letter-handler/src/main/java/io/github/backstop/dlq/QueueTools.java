@@ -3,10 +3,7 @@ package io.github.backstop.dlq;
 
 import com.ibm.mq.MQException;
 import com.ibm.mq.MQMessage;
-import com.ibm.mq.MQPutMessageOptions;
-import com.ibm.mq.MQQueue;
 import com.ibm.mq.MQQueueManager;
-import com.ibm.mq.constants.CMQC;
 import io.github.backstop.connector.move.AmbiguousMessageException;
 import io.github.backstop.connector.move.MessageCopies;
 import io.github.backstop.connector.move.MessageName;
@@ -17,15 +14,14 @@ import io.github.backstop.dlq.file.MessageFileReader;
 import io.github.backstop.formats.text.TextFileException;
 import java.io.IOException;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
-/**
- * What operators do with messages of a backout or dead-letter queue: each message in a unit of work of its own. Not
- * thread safe.
- */
+/** What operators do with messages of a backout or dead-letter queue. Not thread safe. */
 final class QueueTools {
-    private static final int SET = CMQC.MQOO_OUTPUT | CMQC.MQOO_SET_ALL_CONTEXT | CMQC.MQOO_FAIL_IF_QUIESCING;
+    private static final BooleanSupplier NEVER = () -> false;
 
     /** A message that was not taken where it should go; those before it are done. */
     static final class RefusedException extends IllegalStateException {
@@ -65,62 +61,50 @@ final class QueueTools {
         return each(DeadLetterQueue.HEAD + 65_536 + body, letter -> {
             out.accept("message " + letter.messageId());
             MessageDump.of(letter, body).forEach(out);
+            handled.accept(letter.messageId());
         });
     }
 
     int export(MessageFileFormat format, Consumer<String> out) throws MQException {
-        return each(QueueCursor.WHOLE, letter -> format.write(letter.descriptor(), letter.data(), out));
+        return each(QueueCursor.WHOLE, letter -> {
+            format.write(letter.descriptor(), letter.data(), out);
+            handled.accept(letter.messageId());
+        });
     }
 
     /** With all of its context: needs the authority to set it. */
     int copy(String target) throws MQException {
-        MQQueue to = manager.accessQueue(target, SET);
-        try {
-            return each(QueueCursor.WHOLE, letter -> put(to, MessageCopies.withContext(letter.descriptor()),
+        try (BatchedPuts to = new BatchedPuts(manager, target, handled)) {
+            each(QueueCursor.WHOLE, letter -> to.add(MessageCopies.withContext(letter.descriptor()),
                     letter.messageId()));
-        } finally {
-            to.close();
-        }
-    }
-
-    private static void put(MQQueue to, MQMessage message, String id) throws MQException {
-        MQPutMessageOptions options = new MQPutMessageOptions();
-        options.options = CMQC.MQPMO_NO_SYNCPOINT | CMQC.MQPMO_SET_ALL_CONTEXT | CMQC.MQPMO_FAIL_IF_QUIESCING
-                | CMQC.MQPMO_SYNC_RESPONSE; // with DEFPRESP(ASYNC) a refusal would go unnoticed
-        try {
-            to.put(message, options);
-        } catch (MQException e) {
-            if (e.getCompCode() != CMQC.MQCC_WARNING) {
-                throw new RefusedException("message " + id + ": " + Reasons.describe(e.getReason()));
-            }
+            return to.flush();
         }
     }
 
     int move(String target, Predicate<String> allowed) throws MQException {
-        return take(letters -> letters.moveTo(Target.local(target), true), allowed, moved -> { });
+        return take(Optional.of(Target.local(target)), allowed, moved -> { });
     }
 
     int delete(Predicate<String> allowed, Consumer<Letter> deleted) throws MQException {
-        return take(DeadLetterQueue::delete, allowed, deleted);
+        return take(Optional.empty(), allowed, deleted);
     }
 
     /** All messages of a file; one that is refused ends it. */
     int read(MessageFileReader in) throws MQException, IOException {
-        MQQueue to = manager.accessQueue(queue, SET);
-        int count = 0;
-        try {
-            Optional<MQMessage> next = in.next();
-            while (next.isPresent() && count < most) {
-                put(to, next.get(), "number " + (count + 1) + " of the file");
-                handled.accept(MessageName.of(next.get().messageId, "").messageId());
-                count++;
-                next = count < most ? in.next() : Optional.empty();
+        try (BatchedPuts to = new BatchedPuts(manager, queue, handled)) {
+            try {
+                for (int count = 0; count < most; count++) {
+                    Optional<MQMessage> next = in.next();
+                    if (next.isEmpty()) {
+                        break;
+                    }
+                    to.add(next.get(), "number " + (count + 1) + " of the file");
+                }
+            } catch (TextFileException e) {
+                throw new IllegalArgumentException(e.getMessage() + "; " + to.flush()
+                        + " messages before it were imported");
             }
-            return count;
-        } catch (TextFileException e) {
-            throw new IllegalArgumentException(e.getMessage() + "; " + count + " messages before it were imported");
-        } finally {
-            to.close();
+            return to.flush();
         }
     }
 
@@ -134,7 +118,6 @@ final class QueueTools {
                     break;
                 }
                 work.on(next.get());
-                handled.accept(next.get().messageId());
                 count++;
                 if (messageId.isPresent()) {
                     break;
@@ -144,36 +127,38 @@ final class QueueTools {
         }
     }
 
-    private interface Taking {
-        Outcome of(DeadLetterQueue letters) throws MQException;
-    }
-
-    private int take(Taking taking, Predicate<String> allowed, Consumer<Letter> taken) throws MQException {
+    /** @param target empty for a delete */
+    private int take(Optional<Target> target, Predicate<String> allowed, Consumer<Letter> taken) throws MQException {
         try (DeadLetterQueue letters = DeadLetterQueue.open(manager, queue, DeadLetterQueue.SHARED)) {
             int there = letters.depth();
-            int count = 0;
-            for (int seen = 0; seen < there && count < most; seen++) {
-                Optional<Letter> next = next(letters, DeadLetterQueue.HEAD);
-                if (next.isEmpty()) {
+            AtomicInteger count = new AtomicInteger();
+            for (int seen = 0; seen < there && count.get() < most; seen++) {
+                Letter letter = next(letters, DeadLetterQueue.HEAD).orElse(null);
+                if (letter == null) {
                     break;
-                } else if (!allowed.test(next.get().messageId())) {
+                } else if (!allowed.test(letter.messageId())) {
                     continue;
                 }
-                Outcome outcome = taking.of(letters);
-                if (outcome.kind() == Outcome.Kind.REFUSED) {
-                    throw new RefusedException("message " + next.get().messageId() + ": " + outcome.where() + ": "
-                            + Reasons.describe(outcome.reason()) + "; " + count + " before it are done");
-                }
-                if (outcome.kind() == Outcome.Kind.DONE) {
-                    taken.accept(next.get());
-                    handled.accept(next.get().messageId());
-                    count++;
-                }
+                letters.schedule(target, true, NEVER, outcome -> count(letter, outcome, count, taken));
                 if (messageId.isPresent()) {
                     break;
+                } else if (count.get() + letters.scheduled() == most) {
+                    letters.flush(NEVER); // some may have gone, and then others take their place
                 }
             }
-            return count;
+            letters.flush(NEVER);
+            return count.get();
+        }
+    }
+
+    private void count(Letter letter, Outcome outcome, AtomicInteger count, Consumer<Letter> taken) {
+        if (outcome.kind() == Outcome.Kind.REFUSED) {
+            throw new RefusedException("message " + letter.messageId() + ": " + outcome.where() + ": "
+                    + Reasons.describe(outcome.reason()) + "; " + count + " before it are done");
+        } else if (outcome.kind() == Outcome.Kind.DONE) {
+            taken.accept(letter);
+            handled.accept(letter.messageId());
+            count.incrementAndGet();
         }
     }
 

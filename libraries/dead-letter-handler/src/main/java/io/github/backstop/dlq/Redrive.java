@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Sends dead letters back to where they should have gone, without their MQDLH, each in a unit of work of its own. What
+ * Sends dead letters back to where they should have gone, without their MQDLH, in the order of their queue. What
  * is refused stays where it is. It looks at the messages that are there when it begins: what comes straight back is not
  * sent again. {@link #run} is for one thread, the rest for any.
  */
@@ -43,7 +43,7 @@ public final class Redrive {
         pace = new Pace(order.perSecond());
     }
 
-    /** Ends it after the message that is on its way; every message is where it was, or where it belongs. */
+    /** Ends it after the current unit of work; every message is where it was, or where it belongs. */
     public void cancel() {
         pace.cancel();
     }
@@ -75,24 +75,24 @@ public final class Redrive {
     private void work(DeadLetterQueue letters) throws MQException {
         Optional<MessageName> name = order.messageId().map(id -> MessageName.of(id, order.qualifier()));
         int there = letters.depth();
-        while (!pace.isCancelled() && progress.seen() < there && progress.matched() < order.most()) {
+        while (!pace.isCancelled() && progress.seen() + letters.scheduled() < there
+                && progress.matched() + letters.scheduled() < order.most()) {
             Optional<Letter> next = letters.find(name, DeadLetterQueue.HEAD, this::matches);
             if (next.isEmpty()) {
+                break;
+            } else if (!matches(next.get())) {
+                progress = progress.looked(false);
+                continue;
+            } else if (!order.dryRun() && !pace.next()) {
                 return;
             }
-            Letter letter = next.get();
-            boolean matches = matches(letter);
-            if (matches && !order.dryRun() && !pace.next()) {
+            handle(next.get(), letters);
+            if (name.isPresent()) {
+                letters.flush(pace::isCancelled);
                 return;
-            }
-            progress = progress.looked(matches);
-            if (matches) {
-                handle(letter, letters);
-                if (name.isPresent()) {
-                    return;
-                }
             }
         }
+        letters.flush(pace::isCancelled);
         if (order.dryRun() && progress.matched() == order.most()) {
             progress = progress.outOf(there); // where the limit happened to be reached tells an operator nothing
         }
@@ -104,11 +104,18 @@ public final class Redrive {
 
     private void handle(Letter letter, DeadLetterQueue letters) throws MQException {
         if (order.dryRun()) {
-            progress = progress.moved();
+            progress = progress.looked(true).moved();
             steps.accept(new Step(letter, Action.REDRIVE.queueFor(letter.facts()), null));
             return;
         }
-        Outcome outcome = letters.perform(Action.REDRIVE, letter);
+        letters.schedule(Action.REDRIVE, letter, pace::isCancelled, outcome -> count(letter, outcome));
+        if (pace.isLimited()) {
+            letters.flush(pace::isCancelled);
+        }
+    }
+
+    private void count(Letter letter, Outcome outcome) {
+        progress = progress.looked(true);
         if (outcome.kind() == Outcome.Kind.DONE) {
             progress = progress.moved();
         } else if (outcome.kind() == Outcome.Kind.REFUSED) {

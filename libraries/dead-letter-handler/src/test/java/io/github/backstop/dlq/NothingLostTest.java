@@ -29,8 +29,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("adapter")
 class NothingLostTest {
     private static final int MESSAGES = 200;
-    /** Bytes: somewhere in the work, behind the connecting. */
-    private static final int IN_THE_MIDDLE = 60_000;
+    /** Bytes: somewhere in the work, behind the connecting and what is read ahead at first. */
+    private static final int IN_THE_MIDDLE = 150_000;
     private Site site;
 
     @BeforeEach
@@ -104,7 +104,7 @@ class NothingLostTest {
     void whenTheConnectionBreaksAgainAndAgain() throws MQException {
         Random random = new Random(8);
         int broken = 0;
-        try (Link link = new Link(site.queueManager().port(), false, () -> 20_000 + random.nextInt(30_000))) {
+        try (Link link = new Link(site.queueManager().port(), false, () -> IN_THE_MIDDLE + random.nextInt(30_000))) {
             while (site.depth("DLQ") > 0) {
                 broken += handleUntilItBreaks(link.port()) ? 1 : 0;
                 eachMessageIsThereOnce();
@@ -153,8 +153,8 @@ class NothingLostTest {
         HandlerResult result = handler[0].run();
         connection.disconnect();
 
-        assertThat(result).isEqualTo(new HandlerResult(MESSAGES / 2 - 1, 0, true));
-        assertThat(site.depth("ORDERS")).isEqualTo(MESSAGES / 2 - 1);
+        assertThat(result).as("it ends with the batch").isEqualTo(new HandlerResult(MESSAGES / 2, 0, true));
+        assertThat(site.depth("ORDERS")).isEqualTo(MESSAGES / 2);
         eachMessageIsThereOnce();
         theRestGoesWithTheNext();
     }

@@ -33,6 +33,38 @@ public final class MessageCopies {
         }
     }
 
+    static boolean isWhole(MQMessage message) {
+        return lengthRead(message) >= message.getTotalMessageLength();
+    }
+
+    private static int lengthRead(MQMessage message) {
+        try {
+            return message.getMessageLength();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Returns the message as a browse of only so many bytes would. */
+    static MQMessage start(MQMessage from, int length) throws MQException {
+        if (lengthRead(from) <= length) {
+            return from;
+        }
+        MQMessage to = new Start(from.getTotalMessageLength());
+        fill(to, from, from.format, from.encoding, from.characterSet, Arrays.copyOf(data(from), length));
+        copyVersion2(from, to);
+        copyContext(from, to);
+        to.backoutCount = from.backoutCount;
+        return to;
+    }
+
+    /** Only a subclass can set the total length. */
+    private static final class Start extends MQMessage {
+        Start(int totalLength) {
+            setTotalMessageLength(totalLength);
+        }
+    }
+
     /** Returns the MQDLH at the start of the data; empty if there is none, or it is damaged. */
     public static Optional<DeadLetterHeader> deadLetterHeader(MQMessage message, byte[] data) {
         if (!message.format.stripTrailing().equals(Format.DEAD_LETTER_HEADER.text())) {
@@ -83,6 +115,11 @@ public final class MessageCopies {
     /** Returns a copy for a put with MQPMO_SET_ALL_CONTEXT. */
     public static MQMessage withContext(MQMessage from) throws MQException {
         MQMessage to = unchanged(from);
+        copyContext(from, to);
+        return to;
+    }
+
+    private static void copyContext(MQMessage from, MQMessage to) {
         to.userId = from.userId;
         to.accountingToken = from.accountingToken;
         to.applicationIdData = from.applicationIdData;
@@ -90,12 +127,19 @@ public final class MessageCopies {
         to.putApplicationName = from.putApplicationName;
         to.putDateTime = from.putDateTime;
         to.applicationOriginData = from.applicationOriginData;
-        return to;
     }
 
     private static MQMessage copy(MQMessage from, String format, int encoding, int ccsid, byte[] data)
             throws MQException {
         MQMessage to = new MQMessage();
+        fill(to, from, format, encoding, ccsid, data);
+        if (needsVersion2(from)) {
+            copyVersion2(from, to);
+        }
+        return to;
+    }
+
+    private static void fill(MQMessage to, MQMessage from, String format, int encoding, int ccsid, byte[] data) {
         to.report = from.report;
         to.messageType = from.messageType;
         to.expiry = from.expiry;
@@ -109,20 +153,20 @@ public final class MessageCopies {
         to.correlationId = from.correlationId;
         to.replyToQueueName = from.replyToQueueName;
         to.replyToQueueManagerName = from.replyToQueueManagerName;
-        if (needsVersion2(from)) {
-            to.setVersion(CMQC.MQMD_VERSION_2);
-            to.groupId = from.groupId;
-            to.messageSequenceNumber = from.messageSequenceNumber;
-            to.offset = from.offset;
-            to.messageFlags = from.messageFlags;
-            to.originalLength = from.originalLength;
-        }
         try {
             to.write(data);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        return to;
+    }
+
+    private static void copyVersion2(MQMessage from, MQMessage to) throws MQException {
+        to.setVersion(CMQC.MQMD_VERSION_2);
+        to.groupId = from.groupId;
+        to.messageSequenceNumber = from.messageSequenceNumber;
+        to.offset = from.offset;
+        to.messageFlags = from.messageFlags;
+        to.originalLength = from.originalLength;
     }
 
     /** With version 1 the queue manager honours an MQMDE in the data, which a dead-lettered segment has. */

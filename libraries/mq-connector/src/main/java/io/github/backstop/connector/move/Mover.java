@@ -46,6 +46,11 @@ public final class Mover implements AutoCloseable {
         int put(Target target, MQMessage message, boolean keepId) throws MQException;
     }
 
+    /** Makes the message that is put of the one that was got. */
+    interface Copy {
+        MQMessage of(MQMessage got) throws MQException;
+    }
+
     private final MQQueueManager manager;
     private final QueueCursor source;
     private final Map<Target, MQQueue> targets = new HashMap<>();
@@ -59,14 +64,17 @@ public final class Mover implements AutoCloseable {
         return move((message, output) -> CMQC.MQRC_NONE);
     }
 
-    /** Moves the message to one target, opened first so that a missing queue does not raise the backout count. */
     public MoveResult moveTo(Target target, boolean keepDeadLetterHeader) throws MQException {
+        return moveCopy(target, keepDeadLetterHeader ? MessageCopies::unchanged : MessageCopies::forResend);
+    }
+
+    /** Moves the message to one target, opened first so that a missing queue does not raise the backout count. */
+    MoveResult moveCopy(Target target, Copy copy) throws MQException {
         int reason = check(target);
         if (reason != CMQC.MQRC_NONE) {
             return new MoveResult.Refused(reason);
         }
-        return move((message, output) -> output.put(target, keepDeadLetterHeader ? MessageCopies.unchanged(message)
-                : MessageCopies.forResend(message), true));
+        return move((message, output) -> output.put(target, copy.of(message), true));
     }
 
     /** Moves the message unchanged. If {@code commits} says no after the put, it stays and counts as gone. */
@@ -80,9 +88,7 @@ public final class Mover implements AutoCloseable {
 
     /** Moves the message without its dead-letter header, and with another body behind its other headers. */
     public MoveResult resendWithBody(Target target, byte[] body) throws MQException {
-        int reason = check(target);
-        return reason != CMQC.MQRC_NONE ? new MoveResult.Refused(reason)
-                : move((message, output) -> output.put(target, edited(message, body), true));
+        return moveCopy(target, message -> edited(message, body));
     }
 
     /** The same, and puts the original on {@code keep}. {@code change} is called once the target has taken its copy. */
@@ -100,9 +106,7 @@ public final class Mover implements AutoCloseable {
 
     /** Moves the message with its data unchanged, and lets {@code change} set fields of its descriptor. */
     public MoveResult moveChanged(Target target, Consumer<MQMessage> change) throws MQException {
-        int reason = check(target);
-        return reason != CMQC.MQRC_NONE ? new MoveResult.Refused(reason)
-                : move((message, output) -> output.put(target, changed(message, change), true));
+        return moveCopy(target, message -> changed(message, change));
     }
 
     private static MQMessage edited(MQMessage message, byte[] body) throws MQException {
@@ -193,14 +197,18 @@ public final class Mover implements AutoCloseable {
         return CMQC.MQRC_NONE;
     }
 
+    static boolean endsUnitOfWork(MQException e) {
+        return UNIT_OF_WORK_LOST.contains(e.getReason());
+    }
+
     private static int refusal(MQException e) throws MQException {
-        if (UNIT_OF_WORK_LOST.contains(e.getReason())) {
+        if (endsUnitOfWork(e)) {
             throw e;
         }
         return e.getReason();
     }
 
-    private MQQueue open(Target target) throws MQException {
+    MQQueue open(Target target) throws MQException {
         MQQueue queue = targets.get(target);
         if (queue == null) {
             if (targets.size() >= MOST_OPEN_TARGETS) {

@@ -5,18 +5,21 @@ import com.ibm.mq.MQException;
 import com.ibm.mq.MQMessage;
 import com.ibm.mq.MQQueueManager;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /**
  * The one service by which an operator lists, finds, reads and moves the messages of a queue on IBM MQ. The
  * {@code ListenerPort}, {@code DeadLetterQueue} and {@code QueueAccess} MXBeans and the {@code dlq} command only choose
- * the queue and word the answer. Actions apply to the message last seen, each in one unit of work. Not thread safe.
+ * the queue and word the answer. Actions apply to the message last seen, each in one unit of work, except for
+ * {@link #moveFirst}. Not thread safe.
  */
 public final class OperatorQueue implements AutoCloseable {
     /** Bytes: enough for an MQDLH and the MQRFH2 of most messages. */
@@ -29,6 +32,9 @@ public final class OperatorQueue implements AutoCloseable {
 
     private final QueueCursor cursor;
     private final Mover mover;
+    private final BatchMover batches;
+    private final SequentialBrowse pass;
+    private final NameSeries series;
     // What the last failed search saw. Without it, each missing duplicate of a MsgId would cost a pass.
     private String missedId = "";
     private Set<String> qualifiersSeen = Set.of();
@@ -37,6 +43,9 @@ public final class OperatorQueue implements AutoCloseable {
     public OperatorQueue(MQQueueManager manager, String name, int options) throws MQException {
         cursor = QueueCursor.open(manager, name, options);
         mover = new Mover(manager, cursor);
+        batches = new BatchMover(manager, cursor, mover);
+        pass = new SequentialBrowse(cursor);
+        series = new NameSeries(cursor);
     }
 
     /** Returns the first messages that are wanted. */
@@ -65,21 +74,30 @@ public final class OperatorQueue implements AutoCloseable {
         return cursor.depth();
     }
 
+    /** Returns the MsgIds of the first messages, some hundreds in a round trip. */
+    public List<String> messageIds(int most) throws MQException {
+        return ReadAhead.messageIds(cursor, most);
+    }
+
     public void rewind() {
+        pass.end();
         cursor.rewind();
     }
 
+    /** A long pass from the start of the queue reads ahead, and may then return a message that has just gone. */
     public Optional<MQMessage> next(int length, int waitMillis) throws MQException {
-        return cursor.next(null, length, waitMillis);
+        return pass.next(length, waitMillis);
     }
 
     /** Finds the one eligible message with this id, or throws {@link AmbiguousMessageException}. */
     public Optional<MQMessage> find(MessageName name, int length, Predicate<MQMessage> eligible) throws MQException {
+        pass.end();
         return cursor.seek(name, length, eligible);
     }
 
     /** The same for a series of exact names, which takes one pass in all if they are in queue order. */
     public Optional<MQMessage> findNext(MessageName name) throws MQException {
+        pass.end();
         if (name.qualifier().isEmpty()) {
             return find(name, HEAD, any -> true);
         }
@@ -87,7 +105,7 @@ public final class OperatorQueue implements AutoCloseable {
             return Optional.empty();
         }
         Set<String> seen = new HashSet<>();
-        for (int pass = 0; pass < 2; pass++) {
+        for (int round = 0; round < 2; round++) {
             for (Optional<MQMessage> next = cursor.next(name.bytes(), HEAD, 0); next.isPresent();
                     next = cursor.next(name.bytes(), HEAD, 0)) {
                 MessageName current = cursor.currentName();
@@ -103,10 +121,21 @@ public final class OperatorQueue implements AutoCloseable {
         return Optional.empty();
     }
 
+    /** As {@link #findNext}, but a long series reads ahead. It may find one that has gone, and moves the cursor. */
+    public Optional<MQMessage> locate(MessageName name) throws MQException {
+        pass.end();
+        Optional<SeenMessage> seen = name.qualifier().isEmpty() ? Optional.empty() : series.find(name);
+        if (seen.isEmpty()) {
+            return findNext(name);
+        }
+        cursor.returnTo(seen.get());
+        return Optional.of(MessageCopies.start(seen.get().start(), HEAD));
+    }
+
     /** Returns the exact names of the messages that have this MsgId. */
     public List<String> names(MessageName messageId) throws MQException {
         List<String> names = new ArrayList<>();
-        cursor.rewind();
+        rewind();
         while (cursor.next(messageId.bytes(), HEAD, 0).isPresent()) {
             names.add(cursor.currentName().toString());
         }
@@ -115,6 +144,29 @@ public final class OperatorQueue implements AutoCloseable {
 
     public MessageName currentName() {
         return cursor.currentName();
+    }
+
+    /** Returns the message last seen, for a {@link Move}. */
+    public SeenMessage seen() {
+        return cursor.seen();
+    }
+
+    /** Makes this the message last seen. */
+    public void returnTo(SeenMessage message) {
+        cursor.returnTo(message);
+    }
+
+    /**
+     * Carries out the first move, and as many of the next as may share its unit of work. Call it again for the rest.
+     * A refusal is always the only result.
+     *
+     * @param portInputs the input queues of all known ports, whose messages never share a unit of work
+     * @return one result for each move that was made
+     * @throws MQException as {@link Mover}; all moves of that unit of work are then made, or none
+     */
+    public List<MoveResult> moveFirst(List<Move> moves, Supplier<? extends Collection<String>> portInputs)
+            throws MQException {
+        return batches.moveFirst(moves, portInputs);
     }
 
     /** Returns the message last seen, with more of it if its start ends within a header. */
@@ -171,12 +223,15 @@ public final class OperatorQueue implements AutoCloseable {
     }
 
     public void closeTargets() {
+        batches.close();
         mover.close();
     }
 
     @Override
     public void close() {
-        mover.close();
+        pass.end();
+        series.close();
+        closeTargets();
         cursor.close();
     }
 }

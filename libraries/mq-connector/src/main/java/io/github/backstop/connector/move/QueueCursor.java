@@ -41,6 +41,8 @@ public final class QueueCursor implements AutoCloseable {
     private boolean indexedById = true;
     private MQMessage current;
     private byte[] token;
+    /** Whether the current message is not the one under the cursor, so that only its token reaches it. */
+    private boolean byToken;
 
     private QueueCursor(MQQueueManager manager, String name, MQQueue queue) {
         this.manager = manager;
@@ -60,6 +62,12 @@ public final class QueueCursor implements AutoCloseable {
                 LockSupport.parkNanos(OPEN_PAUSE.toNanos());
             }
         }
+    }
+
+    /** Opens a second cursor, for {@link ReadAhead} alone. */
+    QueueCursor readingAhead() throws MQException {
+        return new QueueCursor(manager, name,
+                manager.accessQueue(name, BROWSE | CMQC.MQOO_READ_AHEAD | CMQC.MQOO_FAIL_IF_QUIESCING));
     }
 
     /** Returns the number of messages, through an alias too. The cursor must be open with MQOO_INQUIRE. */
@@ -83,7 +91,7 @@ public final class QueueCursor implements AutoCloseable {
     }
 
     private int count() throws MQException {
-        try (QueueCursor counting = open(manager, name, BROWSE)) {
+        try (QueueCursor counting = readingAhead()) {
             int count = 0;
             while (counting.next(null, 0, 0).isPresent()) {
                 count++;
@@ -95,6 +103,10 @@ public final class QueueCursor implements AutoCloseable {
     /** Makes the next browse start at the first message. */
     public void rewind() {
         position = CMQC.MQGMO_BROWSE_FIRST;
+    }
+
+    boolean isAtStart() {
+        return position == CMQC.MQGMO_BROWSE_FIRST;
     }
 
     /**
@@ -120,15 +132,15 @@ public final class QueueCursor implements AutoCloseable {
     }
 
     private Optional<MQMessage> browse(byte[] messageId, int length, int waitMillis) throws MQException {
-        MQGetMessageOptions options = new MQGetMessageOptions();
-        options.options = GET | position | (length == WHOLE ? 0 : CMQC.MQGMO_ACCEPT_TRUNCATED_MSG)
-                | (waitMillis > 0 ? CMQC.MQGMO_WAIT : CMQC.MQGMO_NO_WAIT);
+        MQGetMessageOptions options =
+                options(position | (waitMillis > 0 ? CMQC.MQGMO_WAIT : CMQC.MQGMO_NO_WAIT), length);
         options.waitInterval = waitMillis;
         Optional<MQMessage> found = get(messageId, options, length);
         if (found.isPresent()) {
             position = CMQC.MQGMO_BROWSE_NEXT;
             current = found.get();
             token = options.msgToken;
+            byToken = false;
         }
         return found;
     }
@@ -164,12 +176,29 @@ public final class QueueCursor implements AutoCloseable {
         return false;
     }
 
+    SeenMessage seen() {
+        return new SeenMessage(current, token);
+    }
+
+    /** Makes this the message that is read again or taken, as if it were under the cursor. */
+    void returnTo(SeenMessage message) {
+        current = message.start();
+        token = message.token();
+        byToken = true;
+    }
+
+    /** Browses the message by its token, which moves the cursor; empty if it has gone. */
+    Optional<SeenMessage> browseAgain(SeenMessage message, int length) throws MQException {
+        return get(message, CMQC.MQGMO_BROWSE_FIRST, length).map(found -> new SeenMessage(found, message.token()));
+    }
+
     /** Browses the message under the cursor again, for more of its data; empty if it has gone. */
     public Optional<MQMessage> reread(int length) throws MQException {
-        MQGetMessageOptions options = new MQGetMessageOptions();
-        options.options = GET | CMQC.MQGMO_BROWSE_MSG_UNDER_CURSOR
-                | (length == WHOLE ? 0 : CMQC.MQGMO_ACCEPT_TRUNCATED_MSG);
-        return get(null, options, length);
+        if (!byToken) {
+            return get(null, options(CMQC.MQGMO_BROWSE_MSG_UNDER_CURSOR, length), length);
+        }
+        return MessageCopies.isWhole(current) ? Optional.of(MessageCopies.start(current, length))
+                : get(seen(), CMQC.MQGMO_BROWSE_FIRST, length);
     }
 
     /** Returns the qualified name of the message under the cursor. */
@@ -184,16 +213,29 @@ public final class QueueCursor implements AutoCloseable {
 
     /** Gets the message under the cursor in the unit of work; empty if another consumer was faster. */
     Optional<MQMessage> take() throws MQException {
+        return byToken ? get(seen(), CMQC.MQGMO_SYNCPOINT, WHOLE)
+                : get(null, options(CMQC.MQGMO_MSG_UNDER_CURSOR | CMQC.MQGMO_SYNCPOINT, WHOLE), WHOLE);
+    }
+
+    private static MQGetMessageOptions options(int how, int length) {
         MQGetMessageOptions options = new MQGetMessageOptions();
-        options.options = GET | CMQC.MQGMO_MSG_UNDER_CURSOR | CMQC.MQGMO_SYNCPOINT;
-        return get(null, options, WHOLE);
+        options.options = GET | how | (length == WHOLE ? 0 : CMQC.MQGMO_ACCEPT_TRUNCATED_MSG);
+        options.matchOptions = CMQC.MQMO_NONE;
+        return options;
+    }
+
+    private Optional<MQMessage> get(SeenMessage message, int how, int length) throws MQException {
+        MQGetMessageOptions options = options(how, length);
+        options.matchOptions = CMQC.MQMO_MATCH_MSG_TOKEN;
+        options.msgToken = message.token();
+        return get(message.start().messageId, options, length);
     }
 
     private Optional<MQMessage> get(byte[] messageId, MQGetMessageOptions options, int length) throws MQException {
         MQMessage message = new MQMessage();
         message.setVersion(CMQC.MQMD_VERSION_2); // or group fields would come as an MQMDE in front of the data
-        options.matchOptions = messageId == null ? CMQC.MQMO_NONE : CMQC.MQMO_MATCH_MSG_ID;
         if (messageId != null) {
+            options.matchOptions |= CMQC.MQMO_MATCH_MSG_ID;
             message.messageId = messageId.clone();
         }
         try {
@@ -222,6 +264,10 @@ public final class QueueCursor implements AutoCloseable {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    String name() {
+        return name;
     }
 
     MQQueue handle() {
