@@ -63,6 +63,10 @@ final class QueueSession {
         return pace.next();
     }
 
+    boolean hasRateLimit() {
+        return pace.isLimited();
+    }
+
     OpenQueue browsing(String queue) throws MQException {
         return open(new Handle(queue, CMQC.MQOO_INQUIRE));
     }

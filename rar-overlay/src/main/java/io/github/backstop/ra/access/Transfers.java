@@ -79,7 +79,7 @@ final class Transfers {
         }
         OperatorQueue queue = (transfer.dryRun() ? session.browsing(transfer.queue())
                 : session.getting(transfer.queue())).messages();
-        if (queue.findNext(name).isEmpty()) {
+        if ((transfer.dryRun() ? queue.locate(name) : queue.findNext(name)).isEmpty()) {
             return new TransferResult(Status.GONE, "");
         }
         boolean delete = transfer.action() == Action.DELETE;
@@ -126,7 +126,7 @@ final class Transfers {
         return result(result, EDIT, transfer);
     }
 
-    private static void set(MQMessage message, Descriptor descriptor) {
+    static void set(MQMessage message, Descriptor descriptor) {
         message.report = descriptor.report();
         message.expiry = descriptor.expiry();
         message.feedback = descriptor.feedback();
@@ -139,14 +139,14 @@ final class Transfers {
         return (flags & (CMQC.MQMF_SEGMENT | CMQC.MQMF_LAST_SEGMENT)) != 0;
     }
 
-    private static Target target(Transfer transfer) {
+    static Target target(Transfer transfer) {
         if (transfer.target().isBlank() != (transfer.action() == Action.DELETE)) {
             throw new IllegalArgumentException("A resend or move needs a target, and a delete takes none.");
         }
         return new Target(transfer.target(), transfer.targetManager(), Optional.empty());
     }
 
-    private static TransferResult result(MoveResult result, String verb, Transfer transfer) {
+    static TransferResult result(MoveResult result, String verb, Transfer transfer) {
         if (result instanceof MoveResult.Refused refusal) {
             return refused(transfer, refusal.reason());
         }

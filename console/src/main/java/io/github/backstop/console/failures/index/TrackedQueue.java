@@ -37,6 +37,8 @@ public final class TrackedQueue {
     private static final int REST_FACTOR = 4;
     /** A message that has left unseen justifies reading this many that stay. */
     private static final int READS_FOR_EACH_DEPARTURE = 25;
+    /** A whole read gets about this many messages in a round trip, and a read of the arrivals only one. */
+    private static final int READ_AHEAD = 25;
 
     private final IndexContext context;
     private final Denials denials = new Denials();
@@ -185,8 +187,9 @@ public final class TrackedQueue {
             known.clear(takeCausesDue(), Integer.MAX_VALUE);
         }
         session.seek(name, "");
+        boolean manyAreNew = (long) (depth - known.cardinality()) * READ_AHEAD > depth;
         // A wrapped queue has been read whole for its depth.
-        if (depth <= SHALLOW || queue.isWrapped() || isComparisonDue(depth)) {
+        if (depth <= SHALLOW || queue.isWrapped() || manyAreNew || isComparisonDue(depth)) {
             comparedAt = context.clock().instant();
             scan.compareAll(session, name, depth, known);
             scan.removeUnseen();

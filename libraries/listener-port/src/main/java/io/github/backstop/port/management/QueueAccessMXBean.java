@@ -55,6 +55,9 @@ public interface QueueAccessMXBean {
     /** Returns the exact names of the messages that have this MsgId. */
     List<String> names(String session, String queue, String messageId);
 
+    /** Returns the MsgIds of the first messages, without reading their data. */
+    List<String> messageIds(String session, String queue, int most);
+
     /** Reads the named message or, for an empty name, the next. Returns null if there is none. */
     MessageHeaders read(String session, String queue, String name, int bodyBytes);
 
@@ -67,6 +70,15 @@ public interface QueueAccessMXBean {
     /** Resends, moves or deletes one message in one unit of work, and logs its id. */
     TransferResult transfer(String session, Transfer transfer);
 
+    /**
+     * As {@link #transfer} or {@link #moveAs}, for messages of one queue in their order. Several share a unit of work
+     * where that is safe. It ends after the first result that is REFUSED or CANCELLED. After an exception, any of the
+     * transfers may have been made.
+     *
+     * @param descriptors none, or one for each move
+     */
+    List<TransferResult> transferAll(String session, List<Transfer> transfers, List<Descriptor> descriptors);
+
     /** Resends a message with another body. Requires the system property {@code backstop.messages.edit=true}. */
     TransferResult edit(String session, Transfer transfer, byte[] body);
 
@@ -75,6 +87,9 @@ public interface QueueAccessMXBean {
 
     /** Describes the messages that have these exact names, and all that have these MsgIds. Moves the cursor. */
     List<Described> descriptors(String session, String queue, List<String> names);
+
+    /** Describes the next few messages; none at the end of the queue. */
+    List<Described> nextDescriptors(String session, String queue);
 
     /** As {@link #transfer} of a move, which gives the message these fields. */
     TransferResult moveAs(String session, Transfer transfer, Descriptor descriptor);
