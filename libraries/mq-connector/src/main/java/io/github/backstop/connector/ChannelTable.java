@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.json.JSONArray;
 import org.json.JSONException;
 import org.json.JSONObject;
@@ -129,6 +130,18 @@ public final class ChannelTable {
             return entries;
         } catch (JSONException e) {
             throw new IOException(e.getMessage(), e);
+        }
+    }
+
+    /** Whether it is well formed, and none of its channels has a cipher. */
+    boolean isClearText() {
+        try {
+            JSONArray channels = new JSONObject(json).getJSONArray(CHANNELS);
+            return IntStream.range(0, channels.length())
+                    .mapToObj(i -> channels.getJSONObject(i).optJSONObject("transmissionSecurity", new JSONObject()))
+                    .allMatch(security -> security.optString("cipherSpecification").isBlank());
+        } catch (JSONException e) {
+            return false;
         }
     }
 

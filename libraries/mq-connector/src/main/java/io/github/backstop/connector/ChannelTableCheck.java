@@ -11,29 +11,22 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * Refuses a channel table that would ignore the TLS properties and send the password in clear text.
+ * Reads the TLS settings of a channel table, for {@link TlsRefusal}.
  *
- * <p>IBM's client has no option that requires TLS of a table, so this reads it with the client's own parser.
- * If that fails, the connection is refused.
+ * <p>IBM's client has no option that requires TLS or a peer name of a table, so this reads it with the client's own
+ * parser. If that fails, the connection is refused.
  */
 final class ChannelTableCheck {
     private ChannelTableCheck() { }
 
-    /** Checks every entry of the queue manager or group, because the client may fail over to any of them. */
-    static void requireCiphers(ConnectionConfig config, Route route) throws ConnectFailure {
-        if (!(route instanceof Route.Table table) || config.securityProperties().isEmpty()) {
-            return;
-        }
-        String name = config.get(ConnectionProperties.QUEUE_MANAGER).replaceFirst("^\\*", "");
-        for (MQCD entry : entries(table)) {
-            if ((name.isEmpty() || name.equalsIgnoreCase(text(entry.getQMgrName())))
-                    && text(entry.getSslCipherSpec()).isEmpty()) {
-                throw new ConnectFailure(CMQC.MQRC_SSL_CONFIG_ERROR, "channel " + text(entry.getChannelName())
-                        + " in table " + ConnectionProperties.CCDT_URL.show(table.url().toString())
-                        + " has no cipher and would connect in clear text; give it one, or remove "
-                        + String.join(", ", config.securityProperties()));
-            }
-        }
+    /** Returns every entry of the queue manager or group, because the client may fail over to any of them. */
+    static List<ChannelSecurity> channels(String queueManager, Route.Table table) throws ConnectFailure {
+        String name = queueManager.replaceFirst("^\\*", "");
+        String shown = ConnectionProperties.CCDT_URL.show(table.url().toString());
+        return entries(table).stream()
+                .filter(entry -> name.isEmpty() || name.equalsIgnoreCase(text(entry.getQMgrName())))
+                .map(entry -> new ChannelSecurity("channel " + text(entry.getChannelName()) + " in table " + shown,
+                        text(entry.getSslCipherSpec()), text(entry.getSslPeerName()))).toList();
     }
 
     /** Returns the quoted names of the table's queue managers and groups, unless it cannot be read. */

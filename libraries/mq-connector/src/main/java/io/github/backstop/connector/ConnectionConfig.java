@@ -20,7 +20,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.Vector;
 
-/** Validated connection properties. Creating one reads no file and opens no connection. */
+/** Validated connection properties. Creating one opens no connection. */
 public final class ConnectionConfig {
     enum Transport { CLIENT, BINDINGS, BINDINGS_THEN_CLIENT }
 
@@ -28,7 +28,8 @@ public final class ConnectionConfig {
     private final String password;
     private final Map<String, Object> options = new LinkedHashMap<>();
 
-    private ConnectionConfig(Map<String, String> properties) {
+    /** Reads no file, and so leaves the judgement of the trust store to each connection. */
+    ConnectionConfig(Map<String, String> properties) {
         values = ClientProperty.parse(ConnectionProperties.TABLE, properties);
         // parsing strips spaces, which may be part of a password
         password = Objects.requireNonNullElse(properties.get(ConnectionProperties.PASSWORD.name()), "");
@@ -50,10 +51,13 @@ public final class ConnectionConfig {
     /**
      * Validates values given by the names of {@link ConnectionProperties#TABLE}.
      *
-     * @throws InvalidPropertyException for an unknown name, an invalid value, or security that would not be enforced
+     * @throws InvalidPropertyException for an unknown name, an invalid value, security that would not be enforced,
+     *                                  or TLS that would trust any public certificate
      */
     public static ConnectionConfig of(Map<String, String> properties) {
-        return new ConnectionConfig(properties);
+        ConnectionConfig config = new ConnectionConfig(properties);
+        TlsRefusal.requireNoneInProperties(config);
+        return config;
     }
 
     /**
@@ -84,6 +88,16 @@ public final class ConnectionConfig {
     /** Returns the names of the security properties that are set. With a channel table, all of them concern TLS. */
     List<String> securityProperties() {
         return SecurityProperties.inUse(values).stream().map(PropertyDefinition::name).toList();
+    }
+
+    /**
+     * Returns a clause that says why a stranger's certificate would be trusted.
+     *
+     * @throws InvalidPropertyException if sslTrustStore cannot be read
+     */
+    Optional<String> trustRisk() {
+        String factory = get(SecurityProperties.SOCKET_FACTORY);
+        return factory.isEmpty() ? Trust.of(values).risk() : GivenSocketFactories.riskOf(factory);
     }
 
     /** Leaves out what only tunes a connection, so that ports and factories that differ in it share one limit. */

@@ -29,6 +29,7 @@ import javax.net.ssl.TrustManagerFactory;
  */
 record KeyStoreFile(String property, String path, String password, String type) {
     private static final String JVM_KEY_STORE = "javax.net.ssl.keyStore";
+    private static final String JVM_TRUST_STORE = "javax.net.ssl.trustStore";
     private static final int LARGEST_MIB = 16;
 
     static KeyStoreFile keys(PropertyValues values) {
@@ -47,6 +48,12 @@ record KeyStoreFile(String property, String path, String password, String type) 
         // some servers publish the path and keep the password to themselves
         return new KeyStoreFile(JVM_KEY_STORE, password == null ? "" : System.getProperty(JVM_KEY_STORE, ""),
                 Objects.requireNonNullElse(password, ""), System.getProperty(JVM_KEY_STORE + "Type", ""));
+    }
+
+    /** Only identifies it: the JVM knows its defaults, and types of store that are no file. */
+    static KeyStoreFile trustedOfJvm() {
+        return new KeyStoreFile(JVM_TRUST_STORE, System.getProperty(JVM_TRUST_STORE, ""),
+                System.getProperty(JVM_TRUST_STORE + "Password", ""), System.getProperty(JVM_TRUST_STORE + "Type", ""));
     }
 
     boolean isSet() {

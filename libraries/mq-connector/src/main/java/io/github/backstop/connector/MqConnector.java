@@ -36,13 +36,13 @@ public final class MqConnector {
      * @throws InvalidPropertyException for an unknown name, an invalid value, or security that would not be enforced
      */
     public MqConnector(Map<String, String> properties) {
-        config = ConnectionConfig.of(properties);
+        config = new ConnectionConfig(properties);
         logins = RefusedLogins::new;
     }
 
     /** For Backstop's own use: a connector whose calls, unlike those of a plain one, remember refused logins. */
     public MqConnector(Map<String, String> properties, RefusedLogins shared) {
-        config = ConnectionConfig.of(properties);
+        config = new ConnectionConfig(properties);
         logins = () -> shared;
     }
 

@@ -27,12 +27,17 @@ record RoutePlan(List<Route> routes, Optional<Duration> limit, int tries) {
     private static final int GROUP_TRIES = 8;
     private static final Set<String> WARNED = ConcurrentHashMap.newKeySet();
 
-    /** Reads the channel table, if there is one. Its entries get the security exit, unless they have one. */
+    /**
+     * Reads the channel table, if there is one. Its entries get the security exit, unless they have one.
+     *
+     * @throws ConnectFailure also if a route could lead to a stranger
+     */
     static RoutePlan of(ConnectionConfig config, Optional<String> securityExit) throws ConnectFailure {
         Optional<URL> table = config.channelTable();
         if (table.isPresent()) {
             return ofTable(config, table.get(), securityExit);
         }
+        TlsRefusal.requireNone(config, channels(config));
         List<Route> routes = new ArrayList<>();
         if (config.transport() != ConnectionConfig.Transport.CLIENT) {
             routes.add(new Route.Bindings());
@@ -48,22 +53,34 @@ record RoutePlan(List<Route> routes, Optional<Duration> limit, int tries) {
             throws ConnectFailure {
         Route.Table whole = new Route.Table(url);
         String name = config.get(ConnectionProperties.QUEUE_MANAGER);
-        // first, because it checks the size, and the check of the ciphers has IBM's client read the table
-        List<Route> routes = split(url, name, securityExit, config.addressTimeout(true).orElseThrow());
-        ChannelTableCheck.requireCiphers(config, whole);
+        // first, because it checks the size, and the check of the channels has IBM's client read the table
+        Optional<ChannelTable> json = read(url, config.addressTimeout(true).orElseThrow());
+        TlsRefusal.requireNone(config, channels(config, url, json));
+        List<Route> routes = json.map(table -> split(table, url, name, securityExit)).orElse(List.of());
         return routes.isEmpty()
                 ? new RoutePlan(List.of(whole), config.addressTimeout(false), name.startsWith("*") ? GROUP_TRIES : 1)
                 : new RoutePlan(routes, config.addressTimeout(true), 1);
     }
 
-    /** Returns no route for a table that only IBM's client can read, or whose fault it should report. */
-    private static List<Route> split(URL url, String name, Optional<String> securityExit, Duration limit)
+    /** Returns the channels that a connection may use, or none if neither properties nor table ask for TLS. */
+    static List<ChannelSecurity> channels(ConnectionConfig config) throws ConnectFailure {
+        Optional<URL> table = config.channelTable();
+        return table.isEmpty() ? List.of(ChannelSecurity.of(config))
+                : channels(config, table.get(), read(table.get(), config.addressTimeout(true).orElseThrow()));
+    }
+
+    private static List<ChannelSecurity> channels(ConnectionConfig config, URL url, Optional<ChannelTable> json)
             throws ConnectFailure {
-        ChannelTable table;
-        List<ChannelTable.Entry> entries;
+        if (config.securityProperties().isEmpty() && json.filter(ChannelTable::isClearText).isPresent()) {
+            return List.of(); // such a table works without the client's private parser
+        }
+        return ChannelTableCheck.channels(config.get(ConnectionProperties.QUEUE_MANAGER), new Route.Table(url));
+    }
+
+    /** Returns empty for a table that only IBM's client can read, or whose fault it should report. */
+    private static Optional<ChannelTable> read(URL url, Duration limit) throws ConnectFailure {
         try {
-            table = ChannelTable.read(url, limit);
-            entries = inOrder(table.entries(name));
+            return Optional.of(ChannelTable.read(url, limit));
         } catch (ChannelTable.TooLargeException e) {
             throw new ConnectFailure(CMQC.MQRC_CLIENT_CONN_ERROR, "cannot connect with channel table "
                     + ConnectionProperties.CCDT_URL.show(url.toString()) + ": it is " + e.getMessage());
@@ -74,7 +91,17 @@ record RoutePlan(List<Route> routes, Optional<Duration> limit, int tries) {
                     + limit.toSeconds() + " s (addressTimeout)");
         } catch (CharacterCodingException e) {
             warnOnce(url, "it is not JSON in UTF-8");
-            return List.of();
+            return Optional.empty();
+        } catch (IOException | IllegalArgumentException reportedByTheClient) {
+            return Optional.empty();
+        }
+    }
+
+    /** Returns no route for a table whose fault IBM's client should report. */
+    private static List<Route> split(ChannelTable table, URL url, String name, Optional<String> securityExit) {
+        List<ChannelTable.Entry> entries;
+        try {
+            entries = inOrder(table.entries(name));
         } catch (IOException | IllegalArgumentException reportedByTheClient) {
             return List.of();
         }

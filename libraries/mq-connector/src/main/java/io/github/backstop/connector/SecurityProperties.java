@@ -18,7 +18,7 @@ public final class SecurityProperties {
                     + "*TLS13ORHIGHER.");
     static final PropertyDefinition<String> PEER_NAME = text("sslPeerName",
             "Pattern that the distinguished name of the queue manager's certificate must match, such as CN=QM1. "
-                    + "TLS requires it, unless a trust store or sslSocketFactory is set.");
+                    + "TLS requires it if the trust store has a public authority.");
     static final PropertyDefinition<String> KEY_STORE = text("sslKeyStore",
             "File with the client's certificate and private key, for mutual TLS. If blank, the JVM's key store.");
     static final PropertyDefinition<String> KEY_STORE_PASSWORD = text("sslKeyStorePassword",
@@ -72,9 +72,6 @@ public final class SecurityProperties {
 
     public static final PropertyTable TABLE = TLS_TABLE.and(EXIT_TABLE);
 
-    private static final String ANY_CERTIFICATE = "a host with any public certificate would get the login and the "
-            + "messages; set sslPeerName to the queue manager's name, such as CN=QM1, or set sslTrustStore";
-
     private SecurityProperties() { }
 
     /** Returns the security properties that differ from their defaults. */
@@ -104,20 +101,6 @@ public final class SecurityProperties {
             refuse(values, List.of(FIPS_REQUIRED), "it applies only to the JVM's own stores; remove "
                     + "sslKeyStore, sslTrustStore and sslSocketFactory");
         }
-        if (acceptsAnyPublicCertificate(values)) {
-            refuse(values, List.of(CIPHER_SUITE), ANY_CERTIFICATE);
-        }
-    }
-
-    /** Returns whether TLS was refused only because it would trust any public certificate. */
-    public static boolean isForAnyCertificate(InvalidPropertyException refusal) {
-        return ANY_CERTIFICATE.equals(refusal.allowed());
-    }
-
-    /** IBM's client does not compare the host name with the certificate, and the JVM trusts every public CA. */
-    private static boolean acceptsAnyPublicCertificate(PropertyValues values) {
-        return Stream.of(PEER_NAME, TRUST_STORE, SOCKET_FACTORY).noneMatch(property -> isSet(values, property))
-                && System.getProperty("javax.net.ssl.trustStore", "").isBlank();
     }
 
     private static void require(PropertyValues values, PropertyDefinition<?> required,

@@ -4,7 +4,6 @@ package io.github.backstop.connector;
 import io.github.backstop.common.property.InvalidPropertyException;
 import io.github.backstop.common.property.PropertyValues;
 import java.security.GeneralSecurityException;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -13,6 +12,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocketFactory;
+import javax.net.ssl.TrustManager;
 
 /** Creates the TLS socket factory for a connection's key store and trust store. */
 final class SocketFactories {
@@ -23,7 +23,7 @@ final class SocketFactories {
 
     private record Identity(KeyStoreFile keys, String alias, KeyStoreFile trusted) { }
 
-    private record Cached(List<String> fileVersions, SSLSocketFactory factory) { }
+    private record Cached(String keysVersion, Trust trust, SSLSocketFactory factory) { }
 
     private SocketFactories() { }
 
@@ -41,16 +41,18 @@ final class SocketFactories {
         }
         Identity identity = new Identity(keys.isSet() ? keys : KeyStoreFile.keysOfJvm(),
                 values.get(SecurityProperties.KEY_ALIAS), trusted);
-        List<String> versions = List.of(identity.keys().version(), trusted.version());
+        String version = identity.keys().version();
+        Trust trust = Trust.of(values);
         return Optional.of(BY_STORES.compute(identity, (key, cached) -> cached != null
-                && cached.fileVersions().equals(versions) ? cached : new Cached(versions, create(key))).factory());
+                && cached.keysVersion().equals(version) && cached.trust().equals(trust) ? cached
+                : new Cached(version, trust, create(key, trust))).factory());
     }
 
-    private static SSLSocketFactory create(Identity identity) {
+    private static SSLSocketFactory create(Identity identity, Trust trust) {
         try {
             SSLContext context = SSLContext.getInstance("TLS");
             context.init(identity.keys().isSet() ? identity.keys().keyManagers(identity.alias()) : null,
-                    identity.trusted().isSet() ? identity.trusted().trustManagers() : null, null);
+                    trust.managers().isEmpty() ? null : trust.managers().toArray(TrustManager[]::new), null);
             return context.getSocketFactory();
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("this JVM cannot create a TLS context", e);

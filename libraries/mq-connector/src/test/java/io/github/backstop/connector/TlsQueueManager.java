@@ -81,7 +81,7 @@ public record TlsQueueManager(EmbeddedQueueManager queueManager, Path directory)
         Files.move(directory.resolve("next.p12"), directory.resolve("app.p12"), StandardCopyOption.ATOMIC_MOVE);
     }
 
-    private static Certificate issue(String issuer, String name, KeyPair keys, Instant from, Instant until)
+    static Certificate issue(String issuer, String name, KeyPair keys, Instant from, Instant until)
             throws Exception {
         return new JcaX509CertificateConverter().getCertificate(new JcaX509v3CertificateBuilder(
                 new X500Principal("CN=" + issuer), BigInteger.ONE, Date.from(from), Date.from(until),
