@@ -2,6 +2,7 @@
 package io.github.backstop.ra.inbound;
 
 import io.github.backstop.ra.support.Backoff;
+import io.github.backstop.ra.host.HostThreads;
 import io.github.backstop.ra.support.ContextLoader;
 import io.github.backstop.ra.support.OwnThreads;
 import io.github.backstop.ra.support.QueuedWork;
@@ -88,7 +89,8 @@ final class Dispatcher {
                 ended(job, done);
             }
         };
-        if (!job.waits()) {
+        // a host has a thread for each session, and decides which kind its listener runs on
+        if (!job.waits() || source.work() instanceof HostThreads) {
             source.schedule(run, rejected);
             return;
         }

@@ -23,8 +23,8 @@ class StrangerTest {
     void putRefusesItByCipherAndByTableUntilTheStoreIsTheCompanysOwn() throws Exception {
         Stranger stranger = Stranger.in(directory);
         Properties before = (Properties) System.getProperties().clone();
-        try (EmbeddedQueueManager mq = EmbeddedQueueManager.named("QM1").keyStore(stranger.keyStore(), Stranger.PASSWORD)
-                .mqsc(Stranger.MQSC + "DEFINE QLOCAL(Q)").start()) {
+        try (EmbeddedQueueManager mq = EmbeddedQueueManager.named("QM1")
+                .keyStore(stranger.keyStore(), Stranger.PASSWORD).mqsc(Stranger.MQSC + "DEFINE QLOCAL(Q)").start()) {
             String[] byCipher = {"put", "Q", "text", "--address=127.0.0.1(" + mq.port() + ")", "--channel=TLS",
                 "--cipher=" + Stranger.CIPHER};
             String[] byTable = {"put", "Q", "text", "--queue-manager=QM1", "--property=ccdtURL=" + ClientChannelTable

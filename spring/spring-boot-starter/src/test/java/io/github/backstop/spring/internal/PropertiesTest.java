@@ -153,7 +153,8 @@ class PropertiesTest {
             assertThatThrownBy(() -> site.start(Map.of("backstop.retry-for", "soon"), Simple.class))
                     .hasStackTraceContaining("backstop.retry-for=soon is invalid");
             assertThatThrownBy(() -> site.start(Map.of("backstop.ports.shop-news.retry-for", "60"), WithATopic.class))
-                    .hasStackTraceContaining("retryFor=60 is invalid");
+                    .hasStackTraceContaining("retry-for=60 is invalid").hasStackTraceContaining("listener shop-news")
+                    .hasStackTraceContaining("Change backstop.ports.shop-news.retry-for");
             assertThat(Ports.all()).isEmpty();
         }
     }

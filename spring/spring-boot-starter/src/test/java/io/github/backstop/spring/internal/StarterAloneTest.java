@@ -161,7 +161,7 @@ class StarterAloneTest {
     @ValueSource(strings = {"", "true", "false"})
     void tlsThatTrustsAnyPublicCertificateFailsTheStart(String conservative) {
         assertThatThrownBy(() -> site.start(withTls(), Map.of(CONSERVATIVE, conservative), Simple.class))
-                .hasStackTraceContaining("any public certificate").hasStackTraceContaining("sslPeerName");
+                .hasStackTraceContaining("any public certificate").hasStackTraceContaining("ibm.mq.ssl-peer-name");
     }
 
     @Test
