@@ -6,6 +6,8 @@
     <feature>messaging-3.1</feature>
     <feature>jdbc-4.3</feature>
   </featureManager>
+  <!-- Without this, Liberty recovers after a crash only when the next transaction begins. -->
+  <transaction recoverOnStartup="true" heuristicRetryInterval="5s"/>
 
   <resourceAdapter id="backstop" location="/opt/orders/backstop.rar"/>
   <jmsQueueConnectionFactory jndiName="jms/OrdersQCF">

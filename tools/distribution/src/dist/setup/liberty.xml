@@ -23,6 +23,8 @@
   </basicRegistry>
   <!-- An unset variable would be taken literally, as a password that everyone knows. An empty one is refused. -->
   <variable name="OPERATOR_PASSWORD" defaultValue=""/>
+  <!-- Without this, Liberty recovers after a crash only when the next transaction begins. -->
+  <transaction recoverOnStartup="true" heuristicRetryInterval="5s"/>
 
   <resourceAdapter id="backstop" location="${BACKSTOP_HOME}/deploy/backstop.rar">
     <properties.backstop hostName="localhost" port="1414" queueManager="QM1"/>

@@ -5,6 +5,7 @@
     <feature>connectors-2.1</feature>
     <feature>messaging-3.1</feature>
   </featureManager>
+  <transaction recoverOnStartup="true" heuristicRetryInterval="5s"/>
 
   <resourceAdapter id="backstop" location="${server.config.dir}/backstop.rar">
     <properties.backstop hostName="localhost" port="1414" queueManager="QM1"/>

@@ -24,7 +24,8 @@
   <variable name="OPERATOR_PASSWORD" defaultValue=""/>
   <!-- Keep this above the sum of all ports' sessions. -->
   <executor coreThreads="20"/>
-  <transaction totalTranLifetimeTimeout="120s" heuristicRetryInterval="5s"/>
+  <!-- Without recoverOnStartup, Liberty recovers after a crash only when the next transaction begins. -->
+  <transaction totalTranLifetimeTimeout="120s" recoverOnStartup="true" heuristicRetryInterval="5s"/>
 
   <resourceAdapter id="backstop" location="${BACKSTOP_HOME}/deploy/backstop.rar">
     <properties.backstop profile="production"

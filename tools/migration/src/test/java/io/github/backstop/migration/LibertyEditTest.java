@@ -59,7 +59,9 @@ class LibertyEditTest {
                         + "location=\"${server.config.dir}/backstop-javax.rar\"><properties.backstop "
                         + "reconnectionRetryInterval=\"90000\"/></resourceAdapter>")
                 .replaceAll("(?<!-- <)properties.wmqJms", "properties.backstop").replace(" wmqJms\"", " backstop\"")
-                .replace("'${env.R}'\"", "'${env.R}'\" maximumRetries=\"-1\" maxPoolDepth=\"4\"");
+                .replace("'${env.R}'\"", "'${env.R}'\" maximumRetries=\"-1\" maxPoolDepth=\"4\"")
+                .replace("</server>",
+                        "  <transaction heuristicRetryInterval=\"5s\" recoverOnStartup=\"true\"/>\n</server>");
         String newline = windows ? "\r\n" : "\n";
         input.write("bootstrap.properties", "shop.mq.host=test.example");
 
@@ -113,6 +115,16 @@ class LibertyEditTest {
     }
 
     @Test
+    void aSettingForRecoveryThatAnyFileHasStays() throws Exception {
+        input.write("transactions.xml", "<server><transaction heuristicRetryInterval='30s'/></server>");
+
+        input.migrate(input.write("server.xml", STAGE.formatted("dev", "")
+                .replace("</server>", "<include location='transactions.xml'/></server>")));
+
+        assertThat(input.written("edited/server.xml")).contains("<transaction recoverOnStartup=\"true\"/>");
+    }
+
+    @Test
     void anotherProvidersFileOfAnIncludeStaysAsItIs() throws Exception {
         String file = "<server><resourceAdapter id='mq' location='%s.rar'/>"
                 + "<jmsQueue id='q'><properties.mq %s='Q'/></jmsQueue></server>";
@@ -121,7 +133,7 @@ class LibertyEditTest {
 
         assertThat(input.migrate(input.write("server.xml",
                 "<server><variable name='kind' defaultValue='apache'/><include location='mq/${kind}.xml'/></server>")))
-                .contains("edited/ has [" + Path.of("mq/ibm.xml") + "] with",
+                .contains("edited/ has [" + Path.of("mq/ibm.xml") + ", server.xml] with",
                         Path.of("mq/apache.xml") + ":1: the input has another provider's adapter");
     }
 

@@ -44,7 +44,8 @@ class ServerRuntimeTest {
         assertThat(cell.migrate().contains("BSTP2414I")).isEqualTo(finding);
         assertThat(cell.written("payara.sh")).contains("transaction-service.timeout-in-seconds=" + seconds + "\n");
         assertThat(cell.written("wildfly.cli")).contains("name=default-timeout, value=" + seconds + ")");
-        assertThat(cell.written("liberty-server.xml")).contains("totalTranLifetimeTimeout=\"" + seconds + "s\"");
+        assertThat(cell.written("liberty-server.xml")).contains("totalTranLifetimeTimeout=\"" + seconds + "s\"",
+                "recoverOnStartup=\"true\"");
     }
 
     @Test

@@ -105,6 +105,7 @@ public final class LibertyEditor implements ConfigEditor {
                 roots.get(file.path()).children.forEach(element -> element(new Located(file, element)));
             }
             adapter(roots.get(main));
+            LibertyRecovery.startWithTheServer(roots.get(main), roots.values());
             specifications.forEach(this::specification);
             plan.applications().stream().filter(EditPlan.GivenApplication::needsMqClient).forEach(this::showClient);
             providers.forEach((loader, ids) -> loader.changeSetting(PROVIDERS, ids));

@@ -2,6 +2,7 @@
 package io.github.backstop.migration.write;
 
 import io.github.backstop.migration.application.LibertyFeatures;
+import io.github.backstop.migration.application.LibertyRecovery;
 import io.github.backstop.migration.application.Origin;
 import io.github.backstop.migration.application.TargetServer;
 import io.github.backstop.migration.cell.BeanBinding;
@@ -48,8 +49,10 @@ final class LibertyServer {
         xml.empty("resourceAdapter", sorted(Map.of("id", "backstop", "location",
                 "${server.config.dir}/" + plan.namespace().adapter())));
         ServerSettings.coreThreads(plan).ifPresent(threads -> xml.empty("executor", Map.of("coreThreads", threads)));
-        plan.setup().timeout(TargetServer.LIBERTY).ifPresent(seconds ->
-                xml.empty("transaction", Map.of("totalTranLifetimeTimeout", seconds + "s")));
+        Map<String, String> transaction = sorted(LibertyRecovery.ATTRIBUTES);
+        plan.setup().timeout(TargetServer.LIBERTY)
+                .ifPresent(seconds -> transaction.put("totalTranLifetimeTimeout", seconds + "s"));
+        xml.empty("transaction", transaction);
         // without the quotes, Liberty would bind 42 as a number
         plan.setup().runtime().names().forEach((name, value) ->
                 xml.empty("jndiEntry", sorted(Map.of("jndiName", name, "value", '"' + value + '"'))));
