@@ -69,7 +69,7 @@ if $first_run && has "$applications" '^sample '; then
   asadmin undeploy sample
 fi
 # A new node id could hide transactions from recovery.
-if ! $first_run || grep -q 'name=.xa-servername' "$config/domain.xml"; then
+if grep -q 'name=.xa-servername' "$config/domain.xml"; then
   assignments=$(printf '%s\n' "$assignments" | sed '/\.xa-servername=/d')
 fi
 grep -q '<resource-adapter-config.*"backstop"' "$config/domain.xml" || asadmin create-resource-adapter-config backstop
@@ -81,6 +81,7 @@ if has "$assignments" "^$timeout=120\$" && ! has "$present" '=(0|120)$'; then
   assignments=$(printf '%s\n' "$assignments" | sed "/^$timeout=/d")
 fi
 [ -z "$assignments" ] || run "$(printf 'set\n%s' "$assignments")"
+sh $setup/payara-node-id.sh
 
 if [ -n "$database" ]; then
   pools=$(asadmin --terse list-jdbc-connection-pools)

@@ -65,6 +65,7 @@ final class Installation implements AutoCloseable {
         createUser(OPERATOR, "backstop-operator");
         createUser(VIEWER, "backstop-viewer");
         server.asadmin("create-system-properties", "backstop.login.recheckSeconds=2");
+        server.asadmin("set", "configs.config.server-config.transaction-service.property.xa-servername=shop");
         String commands = Files.readString(Path.of("../../tools/distribution/src/dist/setup/install.asadmin"))
                 .replace("1414", String.valueOf(network.port()))
                 .replaceAll(" deploy/(.+)", " '" + Matcher.quoteReplacement(ARCHIVES.toString()) + "/$1'");

@@ -89,7 +89,8 @@ class ClusterIT {
         Files.copy(Path.of(Driver.class.getProtectionDomain().getCodeSource().getLocation().toURI()),
                 site.directory().resolve("postgresql.jar"));
         site.write("AS_ADMIN_USERPASSWORD=" + PASSWORD, "password");
-        String commands = Files.readString(site.guide("micro/cluster.asadmin", "cluster.asadmin"))
+        String commands = PayaraMicro.SET_NODE_ID + "copied\n"
+                + Files.readString(site.guide("micro/cluster.asadmin", "cluster.asadmin"))
                 + Files.readString(site.guide("payara/journal.asadmin", "journal.asadmin",
                         "localhost:portNumber=5432:databaseName=backstop:user=backstop",
                         "127.0.0.1:portNumber=" + database.port() + ":databaseName=postgres:user=ledger")) + """
@@ -170,7 +171,7 @@ class ClusterIT {
         deliverOnceMore(two, before + first + 2);
         awaitBackoutCountOf(first + 2);
         awaitSharedHistory(first + 2, "one", "two");
-        // Both have begun a transaction by now, and Payara names it after the host that they share.
+        // Both have begun a transaction by now, and they have the same node id.
         await().untilAsserted(() -> assertThat(one.console().attempt("check --fleet").out())
                 .contains("ERROR SHARED_NODE_ID, server (on one, two)", "xa-servername"));
 

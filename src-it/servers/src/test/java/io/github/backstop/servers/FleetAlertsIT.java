@@ -91,7 +91,10 @@ class FleetAlertsIT {
         return shop.shell("name=" + server + " port=" + FreePorts.one() + "\n" + """
                 grep '^create-jdbc' setup/console/payara.asadmin > $name.asadmin
                 cat setup/production/{postgresql,payara}.asadmin >> $name.asadmin
-                sed "s/micro-production/micro-$name/" setup/production/micro.args > $name.args
+                [ -f $name-preboot.asadmin ] || cp setup/production/preboot.asadmin $name-preboot.asadmin
+                sh setup/production/payara-node-id.sh $name-preboot.asadmin
+                sed "s/micro-production/micro-$name/; s|setup/production/preboot|$name-preboot|" \
+                  setup/production/micro.args > $name.args
                 java -Dbackstop.journal.dataSource=jdbc/journal -Dbackstop.journal.serverName=$name \
                   "-Dbackstop.webhook.url=$HOOK" -Dbackstop.webhook.afterSeconds=5 -Dshop.directory=$name @$name.args \
                   --port $port --postbootcommandfile $name.asadmin \

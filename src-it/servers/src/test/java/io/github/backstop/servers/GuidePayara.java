@@ -28,7 +28,8 @@ final class GuidePayara implements AutoCloseable {
     }
 
     void startANewDomain() {
-        payara.launch(shop.site(), shop.install("payara").resolve("bin/asadmin"), shop.file(DOMAIN).getParent());
+        payara.launchAsItComes(shop.site(), shop.install("payara").resolve("bin/asadmin"),
+                shop.file(DOMAIN).getParent());
         shop.set("AS_ADMIN_HOST", "127.0.0.1");
         shop.set("AS_ADMIN_PORT", payara.adminPort());
         shop.set("AS_ADMIN_PASSWORDFILE", shop.file("operator.password"));

@@ -57,7 +57,8 @@ class PartialCommitIT {
         Files.copy(Payara7.jar(), shop.file("payara-micro.jar"));
         shop.putOnPath(Payara7.java().getParent());
         shop.change("setup/production/payara.asadmin", "maximumSessions=1", "maximumSessions=8");
-        List<String> withDatabase = shop.installedPage(GUIDE, "Payara Micro").stream().skip(2).toList();
+        shop.run(shop.installedPage(GUIDE, "Payara Micro").get(0));
+        List<String> withDatabase = shop.installedPage(GUIDE, "Payara Micro").stream().skip(3).toList();
         try (ServerProcess server = shop.shell(String.join("\n", withDatabase) + " --port " + httpPort).start()) {
             PayaraMicro.awaitStart(server);
             aRestartUnderLoadIsNotReported(server, "BSTP2810W");

@@ -13,6 +13,8 @@ import java.util.regex.Pattern;
 /** A full Payara, configured by asadmin. */
 final class Payara implements Server {
 
+    /** No two of these domains share a queue manager. */
+    static final String NODE_ID = "shop";
     private static final int ADMIN = 4848;
     private static final int HTTP = 8080;
     private static final int JMS = 7676;
@@ -33,12 +35,31 @@ final class Payara implements Server {
 
     /** Starts a new domain with nothing deployed. */
     ServerProcess launch(Site site) {
-        Path domains = site.copy(Site.server("payara").resolve("glassfish/domains"), "domains");
-        return launch(site, asadmin, domains);
+        return launch(site, asadmin, copyDomains(site));
     }
 
     /** The same with a copy of the installation, in which Payara keeps the directories of instances. */
     ServerProcess launch(Site site, Path program, Path domains) {
+        Path domain = domains.resolve("domain1/config/domain.xml");
+        try {
+            Files.writeString(domain, Files.readString(domain).replaceFirst("(<transaction-service [^>]*)/>",
+                    "$1><property name=\"xa-servername\" value=\"" + NODE_ID + "\"/></transaction-service>"));
+        } catch (IOException failed) {
+            throw new UncheckedIOException(failed);
+        }
+        return launchAsItComes(site, program, domains);
+    }
+
+    /** Gives it no node id. */
+    ServerProcess launchAsItComes(Site site) {
+        return launchAsItComes(site, asadmin, copyDomains(site));
+    }
+
+    private static Path copyDomains(Site site) {
+        return site.copy(Site.server("payara").resolve("glassfish/domains"), "domains");
+    }
+
+    ServerProcess launchAsItComes(Site site, Path program, Path domains) {
         offset = FreePorts.offset(ADMIN, OTHERS);
         keepToLoopback(domains.resolve("domain1/config/domain.xml"), offset);
         return new Command(site.directory(), "server", "bash", program, "start-domain", "--verbose",

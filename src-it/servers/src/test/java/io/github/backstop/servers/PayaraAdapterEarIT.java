@@ -73,8 +73,6 @@ class PayaraAdapterEarIT {
         traffic = new ClerkTraffic(shop);
         server = new AdapterEarPayara(shop);
         traffic.ear(AdapterEar.BILLING, "ORDERS").writeForPayara();
-        // The guide's name fills a Xid here, and leaves no room for another server's longer one.
-        shop.run("sed -i 's/xa-servername=.*/xa-servername=shop/' setup/production/payara.asadmin");
         server.install(traffic.network.port());
 
         recoveryWaitsAlthoughAnotherEarWasRedeployed();

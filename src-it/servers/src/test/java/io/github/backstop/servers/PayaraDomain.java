@@ -41,7 +41,7 @@ abstract class PayaraDomain extends ManagedDomain {
             httpPorts.add(base + 80);
             shop.change("setup/domain/payara.asadmin", (21 + i) + "000 " + NAMES.get(i), base + " " + NAMES.get(i));
         }
-        ServerProcess server = payara.launch(shop.site(), home.resolve("bin/asadmin"),
+        ServerProcess server = payara.launchAsItComes(shop.site(), home.resolve("bin/asadmin"),
                 home.resolve("glassfish/domains"));
         shop.set("AS_ADMIN_HOST", "127.0.0.1");
         shop.set("AS_ADMIN_PORT", payara.adminPort());

@@ -63,6 +63,7 @@ final class PayaraEmbedded implements Server {
                 Path.of(domainAndCommands[0]).toUri().toString());
         GlassFish server = GlassFishRuntime.bootstrap().newGlassFish(properties);
         server.start();
+        run(server, List.of((PayaraMicro.SET_NODE_ID + Payara.NODE_ID).split(" ")));
         for (String line : Files.readAllLines(Path.of(domainAndCommands[1]))) {
             if (!line.startsWith("#")) {
                 run(server, List.of(line.split(" ")));

@@ -26,7 +26,7 @@ class PayaraGroupIT extends PayaraDomain {
         shop.run("env | grep -E '^(MQ_|DB_|BACKSTOP_H)' > server.env");
         ServerProcess administration = startDomain();
         try (toQueueManager; administration) {
-            for (String command : guide().subList(0, 2)) {
+            for (String command : guide().subList(0, 3)) {
                 assertThat(shop.run(command)).doesNotContain("failed.");
             }
             awaitBoth();

@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 final class PayaraMicro implements Server {
     /** With several start-up threads, Micro 7 can deadlock while it boots. */
     static final String ONE_THREAD = "-Dorg.glassfish.startupThreadPolicy=USE_NO_THREADS";
+    static final String SET_NODE_ID = "set configs.config.server-config.transaction-service.property.xa-servername=";
 
     @Override
     public ServerProcess start(Site site) {
@@ -28,10 +29,11 @@ final class PayaraMicro implements Server {
     }
 
     static ServerProcess launch(Path java, Path jar, Site site, Path commands, int httpPort, String... options) {
+        Path preBoot = site.guide("micro/loopback.asadmin", "loopback.asadmin", "=false\n",
+                "=false\n" + SET_NODE_ID + Integer.toHexString(site.directory().hashCode()) + "\n");
         return new Command(site.directory(), "server", Stream.concat(Stream.of(java, ONE_THREAD, "-jar", jar,
                 "--nocluster", "--disablephonehome", "--rootDir", site.directory().resolve("root"),
-                "--port", httpPort,
-                "--prebootcommandfile", site.guide("micro/loopback.asadmin", "loopback.asadmin"),
+                "--port", httpPort, "--prebootcommandfile", preBoot,
                 "--postbootcommandfile", commands), Stream.of(options)).toArray()).start();
     }
 

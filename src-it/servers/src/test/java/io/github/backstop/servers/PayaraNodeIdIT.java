@@ -51,7 +51,7 @@ class PayaraNodeIdIT extends PayaraRecoveryContract {
     private void builtInPoolsCauseNoWaitAfterAnIdleKill() throws Exception {
         traffic.killWhenIdle(server);
         shop.change("payara/glassfish/domains/domain1/config/domain.xml",
-                "${com.sun.aas.hostName}${com.sun.aas.instanceRoot}", "new-host");
+                "xa-servername\" value=\"" + Payara.NODE_ID, "xa-servername\" value=\"new-host");
         server.start().awaitOutput("startup time");
         assertGoesOnAs("new-host");
     }

@@ -12,10 +12,10 @@ class PayaraRecoveryGuardIT extends RecoveryGuardContract {
 
     @Override
     void install() throws IOException {
-        String nodeId = shipped("install.asadmin").lines().filter(line -> line.contains("xa-servername"))
-                .findFirst().orElseThrow();
-        server = payara.launch(site);
-        payara.configure(site, site.write(nodeId + "\n" + """
+        server = payara.launchAsItComes(site);
+        site.write(shipped("production/payara-node-id.sh"), "node-id.sh");
+        apply(List.of(". ./node-id.sh"));
+        payara.configure(site, site.write("""
                 set configs.config.server-config.jms-service.type=DISABLED
                 add-library postgresql.jar backstop-postgresql.jar
                 """ + payaraCommands() + "deploy ledger.jar\n", "install.asadmin"));
@@ -45,8 +45,8 @@ class PayaraRecoveryGuardIT extends RecoveryGuardContract {
     /** A data source that an application defines. */
     @Override
     void furtherSteps() throws Exception {
-        assertThat(site.directory().resolve("domains/domain1/backstop/server.node-id")).as("of the shipped line")
-                .content().contains("/domains/domain1");
+        assertThat(site.directory().resolve("domains/domain1/backstop/server.node-id")).as("of the shipped script")
+                .content().containsPattern("(?m)^id=[0-9a-f]{16},server,P\\d+$");
         database.execute("create user clerk superuser password 'clerk'");
         new Archive().classes("", OwnLedger.class).write(site.directory().resolve("own.jar"));
         payara.configure(site, site.write("deploy own.jar\n", "own.asadmin"));

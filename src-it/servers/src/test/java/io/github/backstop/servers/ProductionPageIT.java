@@ -83,7 +83,8 @@ class ProductionPageIT {
         Files.copy(Payara7.jar(), site.directory().resolve("payara-micro.jar"));
         site.write("AS_ADMIN_USERPASSWORD=" + PASSWORD, "operator.password");
         environment.put("PATH", Payara7.java().getParent() + ":" + System.getenv("PATH"));
-        String start = page(". setup", "cat ", "java @setup/production/micro.args --") + " --port " + httpPort;
+        String start = page("sh setup/production/payara-node-id.sh", ". setup", "cat ",
+                "java @setup/production/micro.args --") + " --port " + httpPort;
         useOwnBean(new Archive());
         try (ServerProcess server = shell("server-1", start).start()) {
             PayaraMicro.awaitStart(server);

@@ -42,6 +42,7 @@ final class ProductionPayara implements AutoCloseable {
             return;
         }
         httpPort = FreePorts.one();
+        shop.run(shop.page("guide/production.md", "Payara Micro").get(0).replace("sh setup/", "sh \"$NEW\"/setup/"));
         Files.createSymbolicLink(shop.file("payara-micro.jar"),
                 kind == Kind.MICRO_7 ? Payara7.jar() : Site.server("payara-micro.jar"));
         shop.putOnPath(kind == Kind.MICRO_7 ? Payara7.java().getParent()
@@ -80,7 +81,7 @@ final class ProductionPayara implements AutoCloseable {
     }
 
     private String microCommand() throws IOException {
-        return String.join("\n", shop.page("guide/production.md", "Payara Micro").subList(2, 4))
+        return String.join("\n", shop.page("guide/production.md", "Payara Micro").subList(3, 5))
                 + " --port " + httpPort;
     }
 

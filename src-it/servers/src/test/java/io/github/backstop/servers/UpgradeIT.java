@@ -61,7 +61,6 @@ class UpgradeIT {
             leaveWorkUndone(server.process(), server.httpPort());
             server.stop();
 
-            giveMicroANodeId();
             rules.convert();
             server.replaceTheFiles();
             PayaraMicro.awaitStart(server.start());
@@ -73,13 +72,6 @@ class UpgradeIT {
             PayaraMicro.awaitStart(server.start());
             assertTheEarlierReleaseGoesOn(server.httpPort());
         }
-    }
-
-    private void giveMicroANodeId() throws IOException {
-        List<String> lines = Files.readAllLines(Path.of("../../docs/reference/domains.md")).stream()
-                .filter(line -> line.matches("set .*xa-servername=.*")).toList();
-        assertThat(lines).hasSize(1);
-        Files.write(shop.file("setup/production/preboot.asadmin"), lines, StandardOpenOption.APPEND);
     }
 
     /** Liberty reads the data source's jar in deploy itself, and does not keep it open. */

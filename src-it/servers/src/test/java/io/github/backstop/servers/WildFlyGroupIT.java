@@ -24,7 +24,7 @@ class WildFlyGroupIT extends ManagedDomain {
         try (ServerProcess domain = startDomain()) {
             try {
                 domain.awaitOutput("WFLYSRV0025");
-                guide().stream().skip(2).forEach(shop::run);
+                guide().stream().skip(3).forEach(shop::run);
                 awaitBoth();
                 passTheCheck();
                 runUnderTraffic(domain);

@@ -66,7 +66,34 @@ class PayaraScriptTest {
 
         assertThat(domain.read("commands").lines()).filteredOn(line -> line.contains("xa-servername"))
                 .hasSize(hasOne ? 0 : 1)
-                .allMatch(line -> line.contains("=${com.sun.aas.hostName}${com.sun.aas.instanceRoot}"));
+                .allMatch(line -> line.matches("set configs.config.server-config.\\S+=[0-9a-f]{16}"));
+    }
+
+    @Test
+    void aDomainThatAnEarlierReleaseLeftWithTheDefaultNodeIdGetsOne() throws Exception {
+        domain.change(XML, "<property name=\"port\"", "<property description=\"Set by payara.sh\" name=\"port\"");
+
+        domain.run("", 0);
+
+        assertThat(domain.read("commands")).containsOnlyOnce("xa-servername");
+    }
+
+    @Test
+    void eachPreBootFileGetsItsOwnNodeIdOnce() throws Exception {
+        String script = "sh setup/production/payara-node-id.sh ";
+        String shipped = "setup/production/preboot.asadmin";
+        domain.append("server b.asadmin", domain.read(shipped).strip());
+
+        domain.shell(script + shipped + "; " + script + "*b.asadmin", 0);
+        String first = domain.read(shipped);
+        domain.shell(script + shipped, 0);
+
+        String line = first.lines().filter(one -> one.contains("xa-servername")).findFirst().orElseThrow();
+        assertThat(line).matches("set configs.config.server-config.\\S+=[0-9a-f]{16}");
+        assertThat(domain.read(shipped)).isEqualTo(first);
+        assertThat(domain.read("server b.asadmin")).containsPattern("=120\n#.*\nset .*xa-servername")
+                .doesNotContain(line);
+        assertThat(domain.shell(script + "misspelt.asadmin", 1)).contains("misspelt.asadmin is missing");
     }
 
     @Test

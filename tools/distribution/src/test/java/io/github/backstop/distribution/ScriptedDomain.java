@@ -26,6 +26,7 @@ record ScriptedDomain(Path home) {
               generate-jvm-report) echo "com.sun.aas.instanceRoot = $PWD/domain"
                 echo "com.sun.aas.installRoot = $PWD/payara" ;;
               *list-jdbc-connection-pools) echo shop ;;
+              get*xa-servername) grep -q xa-servername commands domain/config/domain.xml ;;
               '--terse get '*) echo "$3=300" ;;
               --terse*) ;;
               *-file-user*) ;;

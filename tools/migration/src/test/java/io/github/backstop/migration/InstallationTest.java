@@ -62,8 +62,9 @@ class InstallationTest {
         cell.migrate();
         String withoutId = "asadmin() { case $* in get*xa-servername) false ;; *) echo \"$*\" ;; esac; }\n";
 
-        assertThat(commands(withoutId + cell.written(script), "")).contains("set configs.config." + target
-                + ".transaction-service.property.xa-servername=${com.sun.aas.hostName}${com.sun.aas.instanceRoot}\n");
+        assertThat(commands(withoutId + cell.written(script), "")).containsPattern("set configs.config." + target
+                + ".transaction-service.property.xa-servername=[0-9a-f]{16}\n")
+                .as("another server's").isNotEqualTo(commands(withoutId + cell.written(script), ""));
         assertThat(commands(cell.written(script), "")).contains("lp/ClaimsPort").doesNotContain("xa-servername");
     }
 

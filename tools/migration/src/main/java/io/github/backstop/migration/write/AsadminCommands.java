@@ -116,11 +116,11 @@ public final class AsadminCommands {
                 """.formatted(configuration, "-Dfish.payara.jts.RecoveryResynchTimeout=0");
     }
 
-    /** Returns the lines that give the server a node id of its own. It keeps one that it has, for its recovery. */
+    /** Returns the lines that give the server a random node id. It keeps one that it has, for its recovery. */
     static String nodeId(String configuration) {
         return """
                 if ! asadmin get configs.config.%1$s.%2$s > /dev/null 2>&1; then
-                  asadmin set configs.config.%1$s.%2$s='${com.sun.aas.hostName}${com.sun.aas.instanceRoot}'
+                  asadmin set configs.config.%1$s.%2$s="$(od -An -N8 -tx1 /dev/urandom | tr -d ' ')"
                 fi
                 """.formatted(configuration, "transaction-service.property.xa-servername");
     }
