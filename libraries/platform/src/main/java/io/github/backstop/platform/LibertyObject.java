@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.platform;
 
+import static io.github.backstop.platform.LibertySetup.FACTORY_CLASS;
 import static io.github.backstop.platform.LibertySetup.PROPERTIES;
 
 import java.util.List;
@@ -13,7 +14,6 @@ import java.util.Map;
  */
 public record LibertyObject(String name, String className, List<String> properties) {
     private static final String OBJECT_CLASS = PROPERTIES + "adminobject-class";
-    private static final String FACTORY_CLASS = PROPERTIES + "managedconnectionfactory-class";
 
     /**
      * @param ofServer any class of one of Liberty's bundles

@@ -19,6 +19,7 @@ final class LibertySetup {
 
     /** Liberty flattens a resource's properties element under this prefix. */
     static final String PROPERTIES = "properties.0.";
+    static final String FACTORY_CLASS = PROPERTIES + "managedconnectionfactory-class";
     private static final String FRAMEWORK = "org.osgi.framework.";
     private static final String XA = "javax.sql.XADataSource";
 
@@ -31,7 +32,7 @@ final class LibertySetup {
         Map<String, String> transactions = having(all, "service.pid", "com.ibm.ws.transaction").findFirst()
                 .orElseThrow(() -> new IllegalStateException("it has no transaction element"));
         Duration timeout = Duration.ofSeconds(Long.parseLong(transactions.get("totalTranLifetimeTimeout")));
-        return new ServerSetup(Product.LIBERTY, timeout, timeout, true, List.of(), List.of(), "",
+        return new ServerSetup(Product.LIBERTY, timeout, timeout, true, List.of(), List.of(), "", false,
                 Optional.empty(), false,
                 having(all, "service.factoryPid", "com.ibm.ws.jdbc.dataSource").filter(LibertySetup::isDefined)
                         .map(source -> dataSource(source, all)).toList(), RecoveryLimit.NONE, false);

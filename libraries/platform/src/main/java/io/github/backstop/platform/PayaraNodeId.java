@@ -16,6 +16,7 @@ import javax.transaction.xa.Xid;
 public final class PayaraNodeId {
     /** The format id of the transactions that Payara itself begins. */
     public static final int XID_FORMAT = 0x4A5453;
+    static final String NAME_PROPERTY = "com.sun.jts.xa-servername";
 
     private final Method getName;
     private final Method setName;
@@ -76,7 +77,7 @@ public final class PayaraNodeId {
 
     /** Returns the name with which Payara begins the id. */
     public String host() throws ReflectiveOperationException {
-        if (getProperty.invoke(null, "com.sun.jts.xa-servername") instanceof String configured) {
+        if (getProperty.invoke(null, NAME_PROPERTY) instanceof String configured) {
             return configured;
         }
         try {

@@ -39,8 +39,8 @@ final class PayaraSetup {
                 Duration.ofSeconds(Long.parseLong(text(service(MANAGER), "EffectiveTimeout"))),
                 Duration.ofSeconds(Long.parseLong(text(transactions, "TimeoutInSeconds"))),
                 Boolean.parseBoolean(text(transactions, "AutomaticRecovery")), recoveryPools(server), List.of(),
-                nodeId(), member(server), false, dataSources(), PayaraResync.read().limit(),
-                text(service(ENVIRONMENT), "RuntimeType").equals("MICRO"));
+                nodeId(), hasDefaultNodeId(transactions), member(server), false, dataSources(),
+                PayaraResync.read().limit(), text(service(ENVIRONMENT), "RuntimeType").equals("MICRO"));
     }
 
     /** An application's data source is recovered only through a pool of the domain that has the same settings. */
@@ -82,6 +82,14 @@ final class PayaraSetup {
     private static String nodeId() throws ReflectiveOperationException {
         return Objects.toString(PayaraResync.transactionClass("Configuration").getMethod("getServerName").invoke(null),
                 "");
+    }
+
+    /** A name that is set after the transaction service has started needs a restart. An unset variable is no name. */
+    private static boolean hasDefaultNodeId(Object transactions) throws ReflectiveOperationException {
+        String name = nodeId().isEmpty() ? property(transactions, "xa-servername")
+                : Objects.toString(PayaraResync.transactionClass("Configuration")
+                        .getMethod("getPropertyValue", String.class).invoke(null, PayaraNodeId.NAME_PROPERTY), "");
+        return name.isBlank() || name.contains("${");
     }
 
     private static Optional<DomainMember> member(Object server) {

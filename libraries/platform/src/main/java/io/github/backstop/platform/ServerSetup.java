@@ -16,13 +16,15 @@ import javax.management.JMException;
  * @param recoveryPools      Payara: those that recovery uses, or would use if this server had them
  * @param unrecovered        WildFly: Backstop's connection definitions that have no login for recovery
  * @param nodeId             the name that it gives its transaction branches; empty on Liberty
+ * @param defaultNodeId      whether nobody has chosen that name, so that another server can have it too
  * @param member             empty for a server that stands alone
  * @param reloadRequired     WildFly: whether it has saved changes that it has not applied
  * @param micro              whether it is Payara Micro, which has no asadmin
  */
 public record ServerSetup(Product server, Duration transactionTimeout, Duration savedTimeout, boolean recovers,
-        List<RecoveryPool> recoveryPools, List<Factory> unrecovered, String nodeId, Optional<DomainMember> member,
-        boolean reloadRequired, List<JdbcPool> dataSources, RecoveryLimit recoveryLimit, boolean micro) {
+        List<RecoveryPool> recoveryPools, List<Factory> unrecovered, String nodeId, boolean defaultNodeId,
+        Optional<DomainMember> member, boolean reloadRequired, List<JdbcPool> dataSources, RecoveryLimit recoveryLimit,
+        boolean micro) {
 
     /**
      * @param address      of its connection definition, within a profile

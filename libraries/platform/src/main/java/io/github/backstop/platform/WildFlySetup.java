@@ -28,8 +28,10 @@ record WildFlySetup(MBeanServer jmx) {
         Optional<DomainMember> member = text(root, "launchType").equals("DOMAIN")
                 ? Optional.of(new DomainMember(text(root, "name"), text(root, "profileName"), text(root, "host")))
                 : Optional.empty();
-        return new ServerSetup(Product.WILDFLY, timeout, timeout, true, List.of(), unrecovered(), nodeId(), member,
-                text(root, "serverState").endsWith("-required"), dataSources(), RecoveryLimit.NONE, false);
+        String nodeId = nodeId();
+        return new ServerSetup(Product.WILDFLY, timeout, timeout, true, List.of(), unrecovered(), nodeId,
+                nodeId.equals("1"), member, text(root, "serverState").endsWith("-required"), dataSources(),
+                RecoveryLimit.NONE, false);
     }
 
     /** Asks the transaction manager, because the model shows a changed id long before a restart applies it. */

@@ -15,6 +15,7 @@ import io.github.backstop.port.check.ServerReport;
 import io.github.backstop.ra.config.ConnectionSettings;
 import io.github.backstop.ra.support.StateDirectory;
 import io.github.backstop.ra.xa.BranchCompleter;
+import io.github.backstop.ra.xa.FailedScans;
 import io.github.backstop.ra.xa.RecoveryGuard;
 import java.lang.management.ManagementFactory;
 import java.time.Instant;
@@ -59,6 +60,7 @@ final class ServerCheck {
         Optional<ServerSetup> setup = read(context);
         setup.ifPresent(read -> judge(read, context));
         found.addAll(BranchCompleter.shared().orphanedBranches());
+        found.addAll(FailedScans.SHARED.findings());
         ports.stream().map(port -> port.config().stateDirectory().orElseGet(() -> StateDirectory.ofServer(system)))
                 .distinct().forEach(directory -> found.addAll(ServerFindings.storage(directory, system)));
         return new ServerReport(setup.flatMap(read -> NodeId.of(read, system)), List.copyOf(found));

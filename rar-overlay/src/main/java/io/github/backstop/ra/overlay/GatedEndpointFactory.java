@@ -4,6 +4,7 @@ package io.github.backstop.ra.overlay;
 import io.github.backstop.platform.PrivateName;
 import io.github.backstop.platform.recovery.RefusedPrepares;
 import io.github.backstop.ra.support.AdapterMessage;
+import io.github.backstop.port.status.StopWording;
 import io.github.backstop.ra.xa.RecoveryGuard;
 import io.github.backstop.runtime.Delivery;
 import io.github.backstop.runtime.DeliveryTarget;
@@ -168,8 +169,9 @@ public final class GatedEndpointFactory implements MessageEndpointFactory, Deliv
         }
         RefusedPrepares.clear();
         refusedCommit = refusal.get();
-        return delivery.setUpRefused(refusal.get() + "; until the fix, each restart of the server or of the "
-                + "application uses up one delivery of the message");
+        String cost = "; until the fix, each restart of the server or of the application uses up one delivery of the "
+                + "message";
+        return delivery.setUpRefused(refusedCommit + (StopWording.cannotRecover(refusedCommit) ? cost : ""));
     }
 
     /** Refuses a start while the server would refuse this bean's commits again, at the cost of another backout. */

@@ -5,17 +5,23 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.github.backstop.qmgr.EmbeddedQueueManager;
+import io.github.backstop.ra.xa.FailedScans;
 import io.github.backstop.testing.QuickUsers;
 import jakarta.jms.ConnectionFactory;
 import jakarta.jms.JMSContext;
 import jakarta.jms.JMSSecurityException;
 import jakarta.jms.JMSSecurityRuntimeException;
+import jakarta.resource.spi.ManagedConnection;
 import jakarta.resource.spi.security.PasswordCredential;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.concurrent.FutureTask;
 import javax.security.auth.Subject;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Which user connects, to a queue manager that requires a password. */
 class SignOnTest {
@@ -85,6 +91,40 @@ class SignOnTest {
                 .hasMessageNotContaining("guess").isInstanceOfSatisfying(JMSSecurityException.class,
                         refusal -> assertThat(refusal.getErrorCode()).isEqualTo("JMSWMQ2013"));
         assertThatThrownBy(() -> factory.createContext("app", null)).isInstanceOf(JMSSecurityRuntimeException.class);
+    }
+
+    @Test
+    void thePasswordFileReplacesTheContainersPasswordOnlyForItsOwnUser(@TempDir Path directory) throws Exception {
+        container.adapter.setUserName("app");
+        container.adapter.setPasswordFile(Files.writeString(directory.resolve("password"), "secret").toString());
+
+        containerPasses("app", "outdated");
+        assertThat(userOf(factory.createContext())).isEqualTo("app");
+        containerPasses("other", "sesame");
+        assertThat(userOf(factory.createContext())).isEqualTo("other");
+        containerPasses("other", "secret");
+        assertThatThrownBy(factory::createContext).isInstanceOf(JMSSecurityRuntimeException.class);
+    }
+
+    @Test
+    void aFailedScanOfWildFlyIsAFindingUntilItsLoginWorks(@TempDir Path directory) throws Exception {
+        Path password = Files.writeString(directory.resolve("password"), "outdated");
+        BackstopManagedConnectionFactory recovered = new BackstopManagedConnectionFactory();
+        recovered.setConnectionNameList("127.0.0.1(" + queueManager.port() + ")");
+        recovered.setUserName("app");
+        recovered.setPasswordFile(password.toString());
+        FailedScans.SHARED.clear();
+        assertThatThrownBy(() -> recovered.createManagedConnection(null, null)).hasMessageContaining("2035");
+        assertThat(FailedScans.SHARED.findings()).as("after a failure of the pool").isEmpty();
+
+        FutureTask<ManagedConnection> scan = new FutureTask<>(() -> recovered.createManagedConnection(null, null));
+        new Thread(scan, "Periodic Recovery").start();
+
+        assertThatThrownBy(scan::get).hasMessageContaining("2035");
+        assertThat(FailedScans.SHARED.findings()).singleElement().asString()
+                .contains("RECOVERY_SCAN_FAILS", "as user app", "2035").doesNotContain("outdated");
+        Files.writeString(password, "secret");
+        assertThat(FailedScans.SHARED.findings()).isEmpty();
     }
 
     @Test

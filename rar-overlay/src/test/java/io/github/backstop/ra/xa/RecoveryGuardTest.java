@@ -45,6 +45,7 @@ class RecoveryGuardTest {
     private boolean recovers = true;
     private boolean micro;
     private String nodeId = "shop";
+    private boolean defaultNodeId;
     private int readings;
 
     @AfterEach
@@ -93,13 +94,31 @@ class RecoveryGuardTest {
         assertThat(refusal(QM1, false)).contains("STATE_NOT_KEPT", "--rootdir");
     }
 
+    @ParameterizedTest
+    @CsvSource({"false, asadmin set , ; asadmin restart-domain", "true, --prebootcommandfile: set , ''"})
+    void payaraNeedsANodeIdAndIsProposedAShortOneOfItsOwn(boolean isMicro, String before, String after) {
+        onPayara();
+        micro = isMicro;
+        defaultNodeId = true;
+        system.setProperty("com.sun.aas.instanceRoot", "/srv/注文管理/order-service/production/domains/domain1");
+        String first = refusal(QM1, false);
+        system.setProperty("com.sun.aas.instanceRoot", "/srv/shop");
+
+        assertThat(first).contains("DEFAULT_NODE_ID").isNotEqualTo(refusal(QM1, false))
+                .containsPattern(before + " ?\\S+\\.xa-servername=[-0-9a-f]{23}" + after + "]");
+        defaultNodeId = false;
+        assertThat(refusal(QM1, false)).isEmpty();
+    }
+
     @Test
     void wildFlyNeedsANodeIdAndOnlyAFactoryNeedsALogin() {
         onWildFly();
         nodeId = "1";
+        defaultNodeId = true;
         assertThat(refusal(QM1, false)).containsPattern("-Djboss.tx.node.id=[-0-9a-f]{23}]");
 
         nodeId = "shop";
+        defaultNodeId = false;
         withoutLogin.add(new Factory("java:/jms/spare", "/spare", "QM1", true));
         withoutLogin.add(new Factory("java:/jms/shipping", "/shipping", "QM2", false));
 
@@ -182,7 +201,7 @@ class RecoveryGuardTest {
     private Optional<ServerSetup> read() {
         readings++;
         return Optional.of(new ServerSetup(server, Duration.ZERO, Duration.ZERO, recovers, pools, withoutLogin, nodeId,
-                Optional.empty(), false, dataSources, RecoveryLimit.NONE, micro));
+                defaultNodeId, Optional.empty(), false, dataSources, RecoveryLimit.NONE, micro));
     }
 
     private String refusal(ConnectionSettings connection, boolean ofFactory) {

@@ -26,7 +26,7 @@ class PayaraMicroRecoveryGuardIT extends RecoveryGuardContract {
 
     @Override
     List<String> gaps() {
-        return List.of("CRASH_RECOVERY_OFF", "NO_RECOVERY_POOL");
+        return List.of("CRASH_RECOVERY_OFF", "DEFAULT_NODE_ID", "NO_RECOVERY_POOL");
     }
 
     @Override

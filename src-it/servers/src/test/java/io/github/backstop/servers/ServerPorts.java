@@ -23,7 +23,8 @@ import javax.management.remote.JMXServiceURL;
  * server needs a setting for it.
  */
 final class ServerPorts implements AutoCloseable {
-    /** The column of a finding. */
+    // the columns of a finding
+    private static final int RULE = 1;
     private static final int REMEDY = 4;
 
     private final JMXConnector connector;
@@ -65,12 +66,21 @@ final class ServerPorts implements AutoCloseable {
 
     /** Returns the fixes that the check of this port and its server gives. */
     List<String> fixes(String port) throws IOException, JMException {
+        return check(port).map(row -> row[REMEDY]).toList();
+    }
+
+    /** Returns that check's findings of one rule, each as a line. */
+    List<String> findings(String port, String rule) throws IOException, JMException {
+        return check(port).filter(row -> row[RULE].equals(rule)).map(row -> String.join("; ", row)).toList();
+    }
+
+    private Stream<String[]> check(String port) throws IOException, JMException {
         ObjectName check = new ObjectName("io.github.backstop:type=Check,name=" + ObjectName.quote(port));
         String[][] ofPort = (String[][]) beans.invoke(check, "checkPort", null, null);
         String[][] ofServer = (String[][]) beans.invoke(check, "checkServer", new Object[] {new String[] {port}},
                 new String[] {String[].class.getName()});
         // The server's first row is its node id.
-        return Stream.concat(Stream.of(ofPort), Stream.of(ofServer).skip(1)).map(row -> row[REMEDY]).toList();
+        return Stream.concat(Stream.of(ofPort), Stream.of(ofServer).skip(1));
     }
 
     /** Returns every port of the server. */

@@ -40,11 +40,11 @@ public final class RecoveryGaps {
     }
 
     static Optional<Finding> defaultNodeId(ServerSetup setup, Properties system) {
-        if (!setup.nodeId().equals("1")) {
+        if (!setup.defaultNodeId()) {
             return Optional.empty();
         }
-        return Optional.of(Rule.DEFAULT_NODE_ID.of(SERVER, "it has WildFly's default node id, so another WildFly's "
-                + "recovery can roll back its prepared transactions", new ServerCommands(setup).setNodeId(system)));
+        return Optional.of(Rule.DEFAULT_NODE_ID.of(SERVER, "it has the default node id, so another server's recovery "
+                + "can roll back its prepared transactions", new ServerCommands(setup).setNodeId(system)));
     }
 
     static Optional<Finding> temporaryDirectory(Properties system) {

@@ -21,6 +21,7 @@ public enum Rule {
     RECOVERY_WAITS(Severity.ERROR),
     ORPHANED_BRANCHES(Severity.ERROR),
     RECOVERY_SCAN_REFUSED(Severity.ERROR),
+    RECOVERY_SCAN_FAILS(Severity.ERROR),
     ADAPTER_IN_EAR(Severity.ERROR),
     NEVER_RECOVERED(Severity.ERROR),
     UNIQUE_NAME_REPEATED(Severity.ERROR),

@@ -153,8 +153,9 @@ record ServerCommands(ServerSetup setup) {
     /** Returns how this server gets a node id that no other server has. */
     String setNodeId(Properties system) {
         if (setup.server() == Product.PAYARA) {
-            return payaraBootSetting("property.xa-servername=${com.sun.aas.hostName}${com.sun.aas.instanceRoot}",
-                    "; " + restartPayara());
+            String id = digest(system.getProperty("com.sun.aas.hostName")
+                    + system.getProperty("com.sun.aas.instanceRoot"));
+            return payaraBootSetting("property.xa-servername=" + id, "; " + restartPayara());
         } else if (setup.member().isEmpty()) {
             return setStandaloneNodeId(system);
         }
@@ -190,8 +191,12 @@ record ServerCommands(ServerSetup setup) {
     }
 
     private static String idOfPlace(String name, Properties system) {
-        String place = name + system.getProperty("jboss.qualified.host.name")
-                + system.getProperty("jboss.server.data.dir");
+        return digest(name + system.getProperty("jboss.qualified.host.name")
+                + system.getProperty("jboss.server.data.dir"));
+    }
+
+    /** The log, the port and the check must all propose the same id. */
+    private static String digest(String place) {
         return UUID.nameUUIDFromBytes(place.getBytes(StandardCharsets.UTF_8)).toString().substring(0, LONGEST_NODE_ID);
     }
 

@@ -50,7 +50,7 @@ class ServerFindingsTest {
         "OPTION_MISSING, false, false, CRASH_RECOVERY_OFF, automatic-recovery=true"})
     void recoveryMustHaveNoTimeLimit(RecoveryLimit limit, boolean inDomain, boolean recovers, String rule, String fix) {
         List<Finding> found = ServerFindings.of(new ServerSetup(Product.PAYARA, LIMIT, LIMIT, recovers, List.of(),
-                List.of(), "", INSTANCE.filter(member -> inDomain), false, List.of(), limit, false));
+                List.of(), "", false, INSTANCE.filter(member -> inDomain), false, List.of(), limit, false));
 
         assertThat(rules(found)).containsExactly(rule);
         assertThat(found.get(0).severity()).isEqualTo(Finding.Severity.ERROR);
@@ -64,8 +64,8 @@ class ServerFindingsTest {
                 + "asadmin restart-instance i1"})
     void theFixForRecoveryLeavesNoTimeLimit(boolean micro, boolean inDomain, String fix) {
         Function<RecoveryLimit, String> remedy = limit -> ServerFindings.of(new ServerSetup(Product.PAYARA, LIMIT,
-                LIMIT, false, List.of(), List.of(), "", INSTANCE.filter(member -> inDomain), false, List.of(), limit,
-                micro)).get(0).remedy();
+                LIMIT, false, List.of(), List.of(), "", false, INSTANCE.filter(member -> inDomain), false, List.of(),
+                limit, micro)).get(0).remedy();
         String setting = "configs.config." + (inDomain ? "shop" : "server")
                 + "-config.transaction-service.automatic-recovery=true";
 
@@ -79,7 +79,7 @@ class ServerFindingsTest {
     @Test
     void eachLineForMicrosPoolIsQuotedByItself() {
         ServerSetup micro = new ServerSetup(Product.PAYARA, LIMIT, LIMIT, true, List.of(), List.of(), "",
-                Optional.empty(), false, List.of(), RecoveryLimit.NONE, true);
+                false, Optional.empty(), false, List.of(), RecoveryLimit.NONE, true);
 
         String remedy = pool(micro, "QM1").orElseThrow().remedy();
 
@@ -95,7 +95,7 @@ class ServerFindingsTest {
     @CsvSource({"0, 120", "30, 30"})
     void microGetsItsTimeoutBeforeItBoots(int inForce, int proposed) {
         ServerSetup micro = new ServerSetup(Product.PAYARA, Duration.ofSeconds(inForce), Duration.ZERO, true, List.of(),
-                List.of(), "", Optional.empty(), false, List.of(), RecoveryLimit.NONE, true);
+                List.of(), "", false, Optional.empty(), false, List.of(), RecoveryLimit.NONE, true);
 
         assertThat(ServerFindings.of(micro).get(0).remedy()).isEqualTo("restart it with this line in its "
                 + "--prebootcommandfile: set configs.config.server-config.transaction-service.timeout-in-seconds="
@@ -106,7 +106,7 @@ class ServerFindingsTest {
     void microEnablesAPoolByLinesOfItsFile() {
         RecoveryPool disabled = new RecoveryPool("QM1", "jms/mq", false, Reference.DISABLED);
         ServerSetup micro = new ServerSetup(Product.PAYARA, LIMIT, LIMIT, true, List.of(disabled), List.of(), "",
-                Optional.empty(), false, List.of(), RecoveryLimit.NONE, true);
+                false, Optional.empty(), false, List.of(), RecoveryLimit.NONE, true);
 
         assertThat(pool(micro, "QM1").orElseThrow().remedy()).doesNotContain("asadmin").contains(
                 "--postbootcommandfile", "`set resources.connector-resource.jms/mq.enabled=true`",
@@ -237,20 +237,20 @@ class ServerFindingsTest {
     }
 
     private static ServerSetup liberty() {
-        return new ServerSetup(Product.LIBERTY, LIMIT, LIMIT, true, List.of(), List.of(), "", Optional.empty(), false,
-                List.of(), RecoveryLimit.NONE, false);
+        return new ServerSetup(Product.LIBERTY, LIMIT, LIMIT, true, List.of(), List.of(), "", false, Optional.empty(),
+                false, List.of(), RecoveryLimit.NONE, false);
     }
 
     private static ServerSetup payara(Duration inForce, Duration saved, boolean recovers, Optional<DomainMember> member,
             RecoveryPool... pools) {
-        return new ServerSetup(Product.PAYARA, inForce, saved, recovers, List.of(pools), List.of(), "", member, false,
-                List.of(), RecoveryLimit.NONE, false);
+        return new ServerSetup(Product.PAYARA, inForce, saved, recovers, List.of(pools), List.of(), "", false, member,
+                false, List.of(), RecoveryLimit.NONE, false);
     }
 
     private static ServerSetup wildFly(String nodeId, Optional<DomainMember> member) {
         return new ServerSetup(Product.WILDFLY, LIMIT, LIMIT, true, List.of(),
                 List.of(new ServerSetup.Factory("java:/jms/orders", "/subsystem=resource-adapters", "QM1", false)),
-                nodeId, member, false, List.of(), RecoveryLimit.NONE, false);
+                nodeId, nodeId.equals("1"), member, false, List.of(), RecoveryLimit.NONE, false);
     }
 
     private static List<String> rules(List<Finding> found) {

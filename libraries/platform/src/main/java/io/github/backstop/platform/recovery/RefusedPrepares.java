@@ -39,11 +39,16 @@ public final class RefusedPrepares {
 
     /** Notes the refusal for this thread's delivery, and returns the vote. The caller rolls the branch back. */
     public static XAException vote(List<? extends Gap> gaps) {
-        String text = explain("so a two-phase commit was rolled back", gaps);
+        // XA_RBROLLBACK is taken for a quiescing queue manager
+        return refuse(explain("so a two-phase commit was rolled back", gaps), XAException.XA_RBOTHER);
+    }
+
+    /** Notes any refusal of the server's set-up for this thread's delivery, and returns it. */
+    public static XAException refuse(String text, int errorCode) {
         System.setProperty(KEY.get(), text);
-        XAException vote = new XAException(text);
-        vote.errorCode = XAException.XA_RBOTHER; // XA_RBROLLBACK is taken for a quiescing queue manager
-        return vote;
+        XAException refusal = new XAException(text);
+        refusal.errorCode = errorCode;
+        return refusal;
     }
 
     /** Returns the text of the last vote on this thread since {@link #clear}. */

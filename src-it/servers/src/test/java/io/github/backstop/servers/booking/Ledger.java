@@ -35,7 +35,7 @@ public final class Ledger {
         }
     }
 
-    private static void book(DataSource ledger, String text) throws SQLException {
+    static void book(DataSource ledger, String text) throws SQLException {
         try (Connection connection = ledger.getConnection();
                 PreparedStatement insert = connection.prepareStatement("insert into booking (input) values (?)")) {
             insert.setString(1, text);
