@@ -5,6 +5,35 @@
 if LC_ALL=C grep -qE "$(printf '\r|^\357\273\277|^\377\376|^\376\377')" "$settings"; then
   fail "$settings has Windows line ends or a byte order mark; save it as plain UTF-8 with LF"
 fi
+# The shell changes pa$$word or CORP\name without an error, and Top>Secret even writes a file. So this comes first.
+changed=$(LC_ALL=C awk -v single="'" '
+  function changes(c, after) {
+    if (c == "\\") return quote == "" ? after != single && after != "" : after ~ /[$`"\\]/
+    if (c == "$" && after ~ /[$#?!@*0-9-]/) return 1
+    if ((c == "$" && after ~ /[A-Za-z_{(]/) || c == "`") return secret && value != ""
+    if (quote != "") return 0
+    if (c == "\"" || c == single) return secret && plain
+    return c ~ /[<>&|]/ || (c == ";" && after != " ") || (c == "~" && secret && value == "")
+  }
+  {
+    line = $0
+    while (sub(/^[ \t;]*(export[ \t]+)?/, "", line) >= 0 && match(line, /^[A-Za-z_][A-Za-z0-9_]*=/)) {
+      name = substr(line, 1, RLENGTH - 1); secret = name ~ /(PASSWORD|SECRET|TOKEN)$/
+      quote = value = ""; plain = 0
+      for (i = RLENGTH + 1; (c = substr(line, i, 1)) != ""; i++) {
+        after = substr(line, i + 1, 1)
+        if (quote != single && changes(c, after)) { print name " in line " NR; exit }
+        if (quote != single && (c after == "$(" || c == "`")) next
+        if (quote == "" && c ~ /[ \t;]/) break
+        if (c == quote) quote = ""
+        else if (quote == "" && (c == "\"" || c == single)) quote = c
+        else if (quote == "" && c == "\\") i++
+        else { value = value c; plain = quote == "" }
+      }
+      line = substr(line, i)
+    }
+  }' "$settings")
+[ -z "$changed" ] || fail "the shell would change the value of $changed of $settings; put the value in single quotes"
 if ! errors=$(sh -eu "$settings" 2>&1 > /dev/null < /dev/null) || [ -n "$errors" ]; then
   number=$(printf '%s\n' "$errors" | sed -n '1s/^[^:]*:[ a-z]*\([0-9][0-9]*\):.*/\1/p')
   invisible=$(LC_ALL=C awk -v codes='00A0 00AD 200B 202F 2060 3000 FEFF' \

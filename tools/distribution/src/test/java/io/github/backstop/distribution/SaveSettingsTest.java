@@ -19,6 +19,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "the production set-up needs a POSIX shell")
 class SaveSettingsTest {
@@ -110,6 +111,35 @@ class SaveSettingsTest {
 
         assertThat(file).hasContent(before);
         assertThat(home.toFile().list()).containsOnly("setup", "server.env");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"secret$$w0rd", "CORP\\secret", "secret$#1", "Top>secret", "secret&", "secret;", "~/secret",
+        "\"secret$$\"", "\"secret$HOME\"", "\"CORP\\\\secret\"", "se\"cr\"et", "secret`true`", "secret|true"})
+    void aValueThatTheShellWouldChangeIsRefused(String typed) throws Exception {
+        write(SETTINGS, "MQ_USER=orders\nexport OWN='a b' MQ_PASSWORD=" + typed);
+
+        assertThat(run(1, SAVE + "server.env")).contains("line 2", "MQ_PASSWORD", "single quotes")
+                .doesNotContain("secret");
+
+        assertThat(home.toFile().list()).containsOnly("setup");
+    }
+
+    @Test
+    void whatIsMeantForTheShellStillWorks() throws Exception {
+        write("password", "from a file");
+        write(SETTINGS, """
+                export A="$PWD/orders.p12" B="https://${GIVEN}/a?b&c" # not $$ or \\
+                C=x; export D=pa#ss
+                E_PASSWORD="$(cat password)"
+                F_PASSWORD=$GIVEN G_PASSWORD="two words"
+                """);
+
+        run(0, "GIVEN=host " + SAVE + "server.env");
+
+        assertThat(values(home.resolve("server.env"))).containsExactly("A=" + home.toRealPath() + "/orders.p12",
+                "B=https://host/a?b&c", "C=x", "D=pa#ss", "E_PASSWORD=from a file", "F_PASSWORD=host",
+                "G_PASSWORD=two words");
     }
 
     @ParameterizedTest
