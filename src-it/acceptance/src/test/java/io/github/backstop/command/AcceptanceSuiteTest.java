@@ -67,6 +67,7 @@ class AcceptanceSuiteTest {
 
         assertThat(run()).as(output()).isZero();
         assertThat(report()).contains("interrupted run", "command level", "PASS    standby",
+                "PASS    read ahead", "PASS    move in a batch", "PASS    refusal in a batch",
                 "PASS    dead letter, engine=IBM", "PASS    resend to a subscription", "not passed: 0, notes: 0");
 
         assertThat(run("-Dibm.rar=" + StandInArchive.write(directory))).as(output()).isZero();

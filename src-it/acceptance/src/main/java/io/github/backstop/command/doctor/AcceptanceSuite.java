@@ -78,6 +78,7 @@ public final class AcceptanceSuite {
             subscriptions(onTopic(scratch));
             report.require(scratch.play("MQRFH2 in a move", HeaderScenario::play,
                     "check PROPCTL of the queues, and any exit that changes messages"));
+            batches(scratch);
             deadLetters(on("NO.BOQ", scratch), deadLetterQueue);
             if (adapter.isPresent()) {
                 behind(adapter.get(), scratch);
@@ -111,6 +112,14 @@ public final class AcceptanceSuite {
             }
         }
         return probes;
+    }
+
+    private void batches(Scratch scratch) throws MQException, InterruptedException {
+        report.require(scratch.play("read ahead", BatchScenarios::readAhead,
+                "set DEFREADA(DISABLED) on the backout, dead-letter and trash queues"));
+        String avoidance = "give the backout, dead-letter and trash queues a BOQNAME, which prevents batches";
+        report.require(scratch.play("move in a batch", BatchScenarios::batch, avoidance));
+        report.require(scratch.play("refusal in a batch", BatchScenarios::refusal, avoidance));
     }
 
     private void subscriptions(Scratch topic) throws MQException, InterruptedException {
