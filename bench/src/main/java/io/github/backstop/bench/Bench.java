@@ -3,6 +3,7 @@ package io.github.backstop.bench;
 
 import io.github.backstop.bench.estate.EstateScaling;
 import io.github.backstop.bench.estate.Soak;
+import io.github.backstop.bench.failures.BulkCost;
 import io.github.backstop.bench.failures.FailedMessageScaling;
 import io.github.backstop.bench.fleet.FleetScaling;
 import io.github.backstop.bench.mdb.BeanThroughput;
@@ -39,7 +40,10 @@ public final class Bench {
             Map.entry("13", EstateScaling::new),
             Map.entry("14", Soak::new),
             Map.entry("15", DataSourceCost::new),
-            Map.entry("16", WatchingCost::new)));
+            Map.entry("16", WatchingCost::new),
+            Map.entry("17", () -> BulkCost.ROUND_TRIPS),
+            Map.entry("18", () -> BulkCost.TIMES),
+            Map.entry("19", () -> BulkCost.HEAP)));
 
     private Bench() {
     }

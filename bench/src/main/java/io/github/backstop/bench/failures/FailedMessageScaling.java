@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.bench.failures;
 
-import io.github.backstop.bench.process.WorkerProcess;
 import io.github.backstop.bench.report.Reach;
 import io.github.backstop.bench.report.Sample;
 import io.github.backstop.bench.report.Section;
@@ -9,14 +8,8 @@ import io.github.backstop.bench.report.Table;
 import io.github.backstop.bench.suite.Benchmark;
 import io.github.backstop.bench.suite.Setting;
 import io.github.backstop.qmgr.EmbeddedQueueManager;
-import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -31,14 +24,9 @@ public final class FailedMessageScaling implements Benchmark {
     private static final double ALLOWED_TRIPS_RATIO = 1.05;
     private static final Set<Figure> SEARCHES = Set.of(Figure.SEARCH, Figure.SEARCH_ALL);
 
-    private record Probe(int size, Process process, PrintStream requests, BufferedReader answers) {
+    private record Probe(int size, ProbeProcess process) {
         double measure(Figure figure) throws IOException {
-            requests.println(figure);
-            String answer = answers.readLine();
-            if (answer == null) {
-                throw new IOException(figure + " failed; see failures-" + size + ".log");
-            }
-            return Double.parseDouble(answer);
+            return process.ask(figure.toString());
         }
 
         double mean(Figure figure, int times) throws IOException {
@@ -53,7 +41,6 @@ public final class FailedMessageScaling implements Benchmark {
     @Override
     public Section run(Setting setting) throws IOException {
         List<Integer> sizes = isSmoke(setting) ? List.of(50, 60, 70) : List.of(1000, 10_000, 100_000);
-        Path scratch = Files.createTempDirectory("backstop-failures");
         List<Probe> probes = new ArrayList<>();
         try (EmbeddedQueueManager queueManager = EmbeddedQueueManager.named("QM1").start()) {
             for (int size : sizes) {
@@ -63,35 +50,21 @@ public final class FailedMessageScaling implements Benchmark {
                         DEFINE QLOCAL(DEEP#) MAXDEPTH(#)
                         DEFINE QLOCAL(BESIDE#)
                         """.replace("#", String.valueOf(size)));
-                Probe probe = start(queueManager.port(), size, scratch, setting.logs());
+                Probe probe = new Probe(size, new ProbeProcess("failures-" + size, HEAP, setting.logs(),
+                        ConsoleProbe.class, List.of(String.valueOf(queueManager.port()), String.valueOf(size))));
                 probes.add(probe);
                 probe.measure(Figure.HEAP); // answered once its queue is full
             }
             return measure(probes, setting);
         } finally {
-            probes.forEach(probe -> probe.process().destroyForcibly().onExit().join());
-            try (Stream<Path> files = Files.walk(scratch)) {
-                for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                    Files.delete(file);
-                }
+            for (Probe probe : probes) {
+                probe.process().close();
             }
         }
     }
 
     private static boolean isSmoke(Setting setting) {
         return setting.form().name().equals("smoke");
-    }
-
-    private static Probe start(int port, int size, Path scratch, Path logs) throws IOException {
-        Path directory = Files.createDirectory(scratch.resolve(String.valueOf(size)));
-        List<String> command = new ArrayList<>(WorkerProcess.javaCommand(HEAP, Files.createDirectories(logs)));
-        command.add("-Dcom.sun.aas.instanceRoot=" + directory); // keeps the adapter's files there
-        command.addAll(List.of("-XX:+ExitOnOutOfMemoryError", ConsoleProbe.class.getName(), String.valueOf(port),
-                String.valueOf(size), directory.toString()));
-        Process process = new ProcessBuilder(command).directory(directory.toFile())
-                .redirectError(logs.resolve("failures-" + size + ".log").toFile()).start();
-        return new Probe(size, process, new PrintStream(process.getOutputStream(), true, StandardCharsets.UTF_8),
-                process.inputReader(StandardCharsets.UTF_8));
     }
 
     private static Section measure(List<Probe> probes, Setting setting) throws IOException {

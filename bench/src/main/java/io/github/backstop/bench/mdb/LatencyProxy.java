@@ -18,7 +18,7 @@ public final class LatencyProxy extends Relay {
         super(target);
     }
 
-    void roundTrip(int millis) {
+    public void roundTrip(int millis) {
         oneWayNanos = TimeUnit.MILLISECONDS.toNanos(millis) / 2;
     }
 

@@ -1,0 +1,14 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.bench.failures;
+
+/** What a {@link BulkProbe} can do with a number of messages. */
+enum BulkStep {
+    LIST, SEARCH, EXPORT, IMPORT, MOVE, DELETE, UNDO, PURGE, REDRIVE, RESEND, RESEND_TO_RUNNING_PORT,
+    /** Starts the port, and lets it consume what is on its queue. */
+    CONSUME,
+    /** As dmpmqmsg moves: a get, a put, and a commit for every 200. */
+    PLAIN_MOVE,
+    PLAIN_BROWSE,
+    /** Answers with the largest live heap during an export and a move, in MB. */
+    HEAP
+}
