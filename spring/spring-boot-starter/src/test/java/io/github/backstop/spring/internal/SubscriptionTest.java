@@ -9,11 +9,13 @@ import io.github.backstop.qmgr.EmbeddedQueueManager;
 import io.github.backstop.ra.server.Ports;
 import jakarta.jms.ConnectionFactory;
 import jakarta.jms.JMSContext;
+import jakarta.jms.JMSException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.context.annotation.Bean;
@@ -23,7 +25,6 @@ import org.springframework.jms.config.DefaultJmsListenerContainerFactory;
 /** A durable listener keeps its backlog. Each start has a new state directory, as a new pod has. */
 class SubscriptionTest {
     private static final List<String> FIVE = List.of("one", "two", "three", "four", "five");
-    private static final Map<String, String> WITHOUT_PORTS = Map.of("backstop.enabled", "false");
     private static final Map<String, String> PROFILE = Map.of("backstop.profile", "production");
 
     private final Site site = new Site(EmbeddedQueueManager.named("QM1").mqsc("""
@@ -72,6 +73,19 @@ class SubscriptionTest {
 
         assertAllFiveArrive(usual);
         assertThat(site.logged("BSTP4310W")).isEmpty();
+    }
+
+    @ParameterizedTest
+    @Tag("spring")
+    @CsvSource({"1, rates/*", "1, rates/e?r", "1, rates/eur", "0, rates/+"})
+    void aPortHasTheSubscriptionOfSpringsContainerInEitherWildcardFormat(int format, String topic) throws JMSException {
+        connections.setWildcardFormat(format);
+        subscribeAndLeave(Map.of("backstop.enabled", "false", "topic", topic));
+
+        assertAllFiveArrive(Map.of("topic", topic));
+        publish(List.of("six"));
+
+        await().until(() -> Ports.port("rates").getCommitted() == 6);
     }
 
     private void start(Map<String, String> properties) {
