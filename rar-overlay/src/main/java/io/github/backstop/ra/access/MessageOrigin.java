@@ -99,7 +99,7 @@ public record MessageOrigin(MQQueueManager manager, String input, String backout
         if (origins.equals(List.of(own))) {
             if (addressed.isEmpty() && evidence.isEmpty()) {
                 throw refusal("its origin is unknown, and an application without a port may use " + backoutQueue
-                        + " too (resend-failed ID --origin PORT chooses one)", "TARGET");
+                        + " too" + howToChoose(own), "TARGET");
             }
             return;
         }
@@ -112,8 +112,13 @@ public record MessageOrigin(MQQueueManager manager, String input, String backout
                 .collect(Collectors.joining(", "));
         throw refusal(origins.contains(own) ? "its origin is unknown, and "
                 + (own.subscriber() ? own.description() : input) + " shares " + backoutQueue + " with " + others
-                + " (resend-failed ID --origin PORT chooses one)"
+                + howToChoose(own)
                 : "it came from " + (others.isEmpty() ? "another topic" : others), "TARGET");
+    }
+
+    private String howToChoose(Source own) {
+        return " (resend-failed ID --origin PORT chooses one; over JMX, call resendMessage with failedOn="
+                + (own.subscriber() ? own.queue() : input) + " if it is this port's)";
     }
 
     /** @param name of a queue, or the URI of the topic of a subscriber that has no known queue */

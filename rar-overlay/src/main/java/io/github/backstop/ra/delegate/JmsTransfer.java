@@ -89,7 +89,8 @@ final class JmsTransfer {
             String origin = Objects.requireNonNullElse(message.getStringProperty(Origin.QUEUE), failedOn);
             if (origin.isEmpty()) {
                 throw new MessageRefusedException("its origin is unknown, and another application may use "
-                        + order.from.queue() + " too (resend-failed ID --origin PORT chooses one)");
+                        + order.from.queue() + " too (resend-failed ID --origin PORT chooses one; over JMX, call "
+                        + "resendMessage with failedOn=" + input + " if it is this port's)");
             }
             if (!origin.equals(input) && !origin.equals(configured)) {
                 throw new MessageRefusedException("it came from queue " + origin + ", not from " + input
