@@ -15,10 +15,10 @@ public enum InboundLog {
             + "on the backout or dead-letter queue, and fix the sender"),
     MANAGED_QUEUE_REFUSED("BSTP0372W", "cannot look for an unreadable message on the subscription's managed queue: %s; "
             + "only IBM's client can move it, at BOTHRESH of that queue; grant the port's user GET, BROWSE and INQ on "
-            + "SYSTEM.MANAGED.**"),
+            + "that queue, which DISPLAY SUB names"),
     MOVES_REPEATED("BSTP1920W", "cannot get from the subscription's managed queue: %s; IBM's client moves a poison "
             + "publication in the next delivery's transaction, and again if that fails; grant the port's user GET, "
-            + "BROWSE and INQ on SYSTEM.MANAGED.**"),
+            + "BROWSE and INQ on that queue, which DISPLAY SUB names"),
     POISON_WAITS("BSTP2020W", "the port's login was refused, and IBM's client needs it to move a message; messages at "
             + "BOTHRESH(%s) stay on the queue until the login is accepted, and all others are delivered unless the "
             + "port has to reconnect; correct the password"),

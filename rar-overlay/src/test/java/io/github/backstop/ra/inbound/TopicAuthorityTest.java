@@ -3,6 +3,7 @@ package io.github.backstop.ra.inbound;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
 import io.github.backstop.port.check.Finding;
@@ -19,6 +20,8 @@ import jakarta.jms.Session;
 import java.lang.management.ManagementFactory;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import javax.management.JMX;
 import javax.management.ObjectName;
@@ -145,6 +148,42 @@ class TopicAuthorityTest {
         assertThat(accessFindings()).isEmpty();
         resend.run();
         await().until(() -> bean.seen().size() == 2);
+    }
+
+    @Test
+    void aPublicationsRefusalNamesTheCallThatResendsIt() throws Exception {
+        allow("SUB,RESUME");
+        site.queueManager().mqsc("SET AUTHREC PROFILE(BOQ) OBJTYPE(QUEUE) PRINCIPAL('app') AUTHADD(GET,BROWSE,INQ)");
+        TestBean bean = failing();
+        ListenerPortMXBean port = site.subscribe("topic", bean, TOPIC, Site.durable("server1", "sport", spec ->
+                spec.setMaximumRetries("5")));
+        site.queueManager().mqsc(accessFindings().get(0).remedy());
+        publish("poison");
+        await().until(() -> site.queue("BOQ").isSettledAt(1));
+        String id = port.getLastFailedMessageId();
+
+        String refusal = catchThrowable(() -> port.handleMessage("resend", "BACKOUT", id, "olga")).getMessage();
+        Matcher argument = Pattern.compile("resendMessage with failedOn=([\\w.]+)").matcher(refusal);
+
+        assertThat(argument.find()).as(refusal).isTrue();
+        port.resendMessage("BACKOUT", id, argument.group(1), "olga");
+        await().until(() -> bean.seen().size() == 2);
+    }
+
+    @Test
+    void aNonDurableSubscriberFindsItsBackoutQueueWithoutAGrantOnItsOwn() throws Exception {
+        allow("SUB");
+        site.queueManager().mqsc("SET AUTHREC PROFILE(BOQ) OBJTYPE(QUEUE) PRINCIPAL('app') AUTHADD(BROWSE,INQ)");
+        ListenerPortMXBean port = site.subscribe("topic", failing(), TOPIC, spec -> {
+            spec.setMaximumRetries("5");
+            spec.setNonASFTimeout("500");
+        });
+        publish("poison");
+        await().until(() -> site.queue("BOQ").isSettledAt(1));
+
+        await().untilAsserted(() -> assertThat(accessFindings()).isEmpty());
+        assertThat(port.browseMessages("BACKOUT", 10)).hasSize(1);
+        assertThat(site.subscriptions(TOPIC)).isOne();
     }
 
     private static List<Finding> accessFindings() throws Exception {

@@ -171,7 +171,7 @@ class UnreadablePublicationsTest {
         awaitCommitted(port, 1);
         assertThat(moved()).hasSize(1);
         assertThat(log.lines()).filteredOn(line -> line.startsWith("BSTP0372W")).singleElement().asString()
-                .contains("2035", "GET, BROWSE and INQ on SYSTEM.MANAGED.**");
+                .contains("2035", "GET, BROWSE and INQ on that queue");
     }
 
     @Test

@@ -47,7 +47,10 @@ class WildcardFormatTest {
         topic.setArbitraryProperties("wildcardFormat=\"CHAR\"");
         try (TestNaming naming = TestNaming.open()) {
             naming.bind("jms/rates", topic);
-            site.subscribe("port", bean, null, spec -> spec.setDestinationLookup("jms/rates"));
+            site.subscribe("port", bean, null, spec -> { // as migrate writes it
+                spec.setDestinationLookup("jms/rates");
+                spec.setTopicName(name);
+            });
 
             assertDelivered(expected);
         }

@@ -68,6 +68,7 @@ class AcceptanceSuiteTest {
         assertThat(run()).as(output()).isZero();
         assertThat(report()).contains("interrupted run", "command level", "PASS    standby",
                 "PASS    read ahead", "PASS    move in a batch", "PASS    refusal in a batch",
+                "PASS    question about a subscription",
                 "PASS    dead letter, engine=IBM", "PASS    resend to a subscription", "not passed: 0, notes: 0");
 
         assertThat(run("-Dibm.rar=" + StandInArchive.write(directory))).as(output()).isZero();
@@ -84,6 +85,17 @@ class AcceptanceSuiteTest {
 
         assertThat(report()).contains("FAIL    direct receive", "FAIL    backout count selector", "PASS    recovery",
                 "FAIL    MQRFH2 in a move", "route.tenant=acme");
+    }
+
+    @Test
+    void failsOnAQueueManagerThatReturnsAnotherSelectorForASubscription() throws Exception {
+        assertThat(runThrough(frame -> {
+            if (frame.answers(SegmentType.MQSUB)) {
+                frame.replace("backstop_city", "backstop_town");
+            }
+        })).as(output()).isOne();
+
+        assertThat(report()).contains("FAIL    question about a subscription", "backstop_town", "not passed: 1,");
     }
 
     @Test

@@ -7,6 +7,8 @@ import static org.awaitility.Awaitility.await;
 
 import com.ibm.mq.MQQueueManager;
 import com.ibm.mq.constants.CMQC;
+import com.ibm.msg.client.jakarta.jms.JmsPropertyContext;
+import com.ibm.msg.client.jakarta.wmq.WMQConstants;
 import io.github.backstop.connector.MqConnector;
 import io.github.backstop.connector.authority.Authority;
 import io.github.backstop.connector.authority.Feature;
@@ -21,8 +23,11 @@ import io.github.backstop.ra.server.Ports;
 import io.github.backstop.ra.server.TestBean;
 import io.github.backstop.ra.server.TestServer;
 import io.github.backstop.testing.QuickUsers;
+import jakarta.jms.Connection;
 import jakarta.jms.ConnectionFactory;
 import jakarta.jms.JMSContext;
+import jakarta.jms.JMSException;
+import jakarta.jms.Session;
 import jakarta.resource.ResourceException;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
@@ -66,6 +71,7 @@ class LeastPrivilegeTest {
             SET AUTHREC PROFILE('APP.**') OBJTYPE(QUEUE) PRINCIPAL('app') AUTHADD(PUT,GET,BROWSE,INQ,SET)
             SET AUTHREC PROFILE('DLQ') OBJTYPE(QUEUE) PRINCIPAL('app') AUTHADD(PUT,PASSALL,INQ)
             """;
+    private static final String SUBSCRIPTION_QUEUE = "<DEST of the subscription>";
     private static final int MOST_ROUNDS = 8;
     private static final String PORT = "LP.LEAST";
     private static final String OPERATOR = "olga";
@@ -127,9 +133,11 @@ class LeastPrivilegeTest {
     @ValueSource(strings = {"", GENERIC_PROFILE})
     void theGrantsOfOptionalFeaturesServeThem(String before) throws Exception {
         mq.mqsc(before);
-        applyGrants("APP.IN --maximum-retries 5 --send-to APP.OUT --publish-to NEWS --topic NEWS --stop-topic STOPS "
-                + "--group workers --features " + Arrays.stream(Feature.values()).map(Feature::id)
+        String grants = applyGrants("APP.IN --maximum-retries 5 --send-to APP.OUT --publish-to NEWS --topic NEWS "
+                + "--stop-topic STOPS --group workers --features " + Arrays.stream(Feature.values()).map(Feature::id)
                 .collect(Collectors.joining(",")));
+        assertThat(grants).doesNotContain("SYSTEM.MANAGED");
+        mq.mqsc(grants.replace(SUBSCRIPTION_QUEUE, subscribe("server1", "all")));
         mq.recorder().start();
         ListenerPortMXBean port = start(Map.of("destination", "news", "destinationType", "jakarta.jms.Topic",
                 "subscriptionDurability", "Durable", "subscriptionName", "all", "clientId", "server1",
@@ -238,14 +246,27 @@ class LeastPrivilegeTest {
     }
 
     /** Each round can reveal more: the queues need a connection, and BOQNAME needs the alias and its target. */
-    private void applyGrants(String arguments) {
+    /** Returns the subscription's queue. */
+    private String subscribe(String clientId, String name) throws JMSException {
+        try (Connection connection = new MqConnector(connection()).connection("")) {
+            connection.setClientID(clientId);
+            Session session = connection.createSession();
+            return ((JmsPropertyContext) session.createDurableConsumer(session.createTopic("news"), name))
+                    .getStringProperty(WMQConstants.XMSC_SUBSCRIBER_Q_NAME).strip();
+        }
+    }
+
+    /** Returns the last round's commands, of which those for a subscription's queue are still to be completed. */
+    private String applyGrants(String arguments) {
         CommandRun run;
         int rounds = 0;
         do {
             run = run("doctor " + arguments);
-            mq.mqsc(run.mqsc().lines().filter(line -> line.contains("SET AUTHREC")).collect(Collectors.joining("\n")));
+            mq.mqsc(run.mqsc().lines().filter(line -> line.contains("SET AUTHREC"))
+                    .filter(line -> !line.contains(SUBSCRIPTION_QUEUE)).collect(Collectors.joining("\n")));
         } while ((run.exitCode() != 0 || run.out().contains("2035")) && ++rounds < MOST_ROUNDS);
         assertThat(run.out()).contains("Errors: 0").doesNotContain("2035");
+        return run.mqsc().lines().filter(line -> line.contains("SET AUTHREC")).collect(Collectors.joining("\n"));
     }
 
     private CommandRun run(String line) {

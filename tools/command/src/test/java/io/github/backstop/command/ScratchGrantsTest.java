@@ -34,7 +34,7 @@ class ScratchGrantsTest {
     private static final String TOPIC = "SET AUTHREC PROFILE(SCRATCH) OBJTYPE(TOPIC) PRINCIPAL('app') AUTHADD";
 
     @ParameterizedTest
-    @ValueSource(strings = {"", QUEUES, QUEUES + TOPIC + "(SUB,RESUME)", QUEUES + TOPIC + "(PUB,SUB,RESUME)"})
+    @ValueSource(strings = {"", QUEUES, QUEUES + TOPIC + "(SUB,RESUME)"})
     void oneRoundOfGrantsIsEnough(String granted, @TempDir Path directory) throws IOException {
         Path password = Files.writeString(directory.resolve("password"), "secret");
         Path report = directory.resolve("report.json");
@@ -46,7 +46,7 @@ class ScratchGrantsTest {
                 "--password-file=" + password, "--address=127.0.0.1(" + mq.port() + ")"};
             CommandRun first = CommandRun.of(doctor);
             assertThat(first.out()).contains("TOPICSTR('st')", report + " was not written")
-                    .doesNotContain("FAIL", "whose DEST");
+                    .doesNotContain("FAIL", "whose DEST", "SYSTEM.MANAGED");
             assertThat(first.exitCode()).isOne();
             assertThat(report).doesNotExist();
 

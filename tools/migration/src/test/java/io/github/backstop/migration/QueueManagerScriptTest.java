@@ -104,20 +104,35 @@ class QueueManagerScriptTest {
         open.forEach(line -> mq.mqsc(line.substring(2).replace("<BOQNAME of CLAIMS.IN>", "OLD.BOQ")
                 .replace("<DEADQ>", "DEAD")));
         assertGranted("QUEUE", "OLD.BOQ", Resource.BACKOUT);
-        assertGranted("QUEUE", "DEAD", Resource.DEAD_LETTER);
+        assertThat(granted("QUEUE", "DEAD")).as("it holds every application's messages")
+                .containsExactlyInAnyOrder("PUT", "PASSALL", "INQ");
     }
 
-    @ParameterizedTest
-    @CsvSource({"jakarta/jms/Session createProducer, INQ PUT",
-        "jakarta/jms/Session createConsumer, GET BROWSE INQ PUT"})
-    void anApplicationGetsTheQueuesThatItNames(String call, String authorities) throws IOException {
+    @Test
+    void anApplicationMaySendToTheQueuesThatItNames() throws IOException {
         cell.resource("MQQueue", "jndiName='jms/Replies' baseQueueName='REPLIES'")
                 .resource("MQQueue", "jndiName='jms/Others' baseQueueName='OTHERS'");
         Path ear = new TestInput(directory).write("claims.ear", TestInput.zip("claims-ejb.jar", TestInput.zip("A.class",
-                TestInput.classWithStrings(call, "jms/Replies", "jms/ClaimsQCF"))));
+                TestInput.classWithStrings("jakarta/jms/Session createProducer", "jms/Replies", "jms/ClaimsQCF"))));
 
-        assertThat(apply("--ear", ear.toString())).doesNotContain("OTHERS");
-        assertThat(granted("QUEUE", "REPLIES")).containsExactlyInAnyOrder(authorities.split(" "));
+        assertThat(apply("--ear", ear.toString())).doesNotContain("OTHERS", "AUTHADD(GET,BROWSE)");
+        assertThat(granted("QUEUE", "REPLIES")).containsExactlyInAnyOrder("INQ", "PUT");
+    }
+
+    @Test
+    void anApplicationThatReceivesMayNotReadAQueueThatItMayOnlySendTo() throws IOException {
+        cell.resource("MQQueue", "jndiName='jms/Replies' baseQueueName='REPLIES'")
+                .resource("MQQueue", "jndiName='jms/Others' baseQueueName='OTHERS'");
+        Path ear = new TestInput(directory).write("claims.ear", TestInput.zip("claims-ejb.jar", TestInput.zip("A.class",
+                TestInput.classWithStrings("jakarta/jms/Session createConsumer", "jms/Replies", "jms/Others",
+                        "jms/ClaimsQCF"))));
+
+        String script = apply("--ear", ear.toString());
+        assertThat(granted("QUEUE", "OTHERS")).containsExactlyInAnyOrder("INQ", "PUT");
+
+        script.lines().filter(line -> line.startsWith("* SET") && line.contains("REPLIES"))
+                .forEach(line -> mq.mqsc(line.substring(2)));
+        assertThat(granted("QUEUE", "REPLIES")).containsExactlyInAnyOrder("GET", "BROWSE", "INQ", "PUT");
     }
 
     @ParameterizedTest
@@ -133,7 +148,28 @@ class QueueManagerScriptTest {
         assertGranted("TOPIC", "TOPIC.prices.eu", Resource.TOPIC);
         assertGranted("QUEUE", "TOPIC.prices.eu.BOQ", Resource.BACKOUT);
         assertGranted("QUEUE", "TOPIC.prices.eu.BOQ.TRASH", Resource.TRASH);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"Durable", "NonDurable"})
+    void aSubscriberGetsNoOtherSubscriptionsQueue(String durability) throws IOException {
+        subscribe("prices", durability);
+        apply(PROFILE);
+
+        for (String queue : List.of("SYSTEM.MANAGED.DURABLE.1", "SYSTEM.MANAGED.NDURABLE.1")) {
+            mq.mqsc("DEFINE QLOCAL(" + queue + ")");
+            assertThat(granted("QUEUE", queue)).doesNotContain("GET", "BROWSE", "PUT");
+        }
+    }
+
+    @Test
+    void theGrantOnADurableSubscriptionsQueueNeedsOnlyItsName() throws IOException {
+        subscribe("prices", "Durable");
         mq.mqsc("DEFINE QLOCAL(SYSTEM.MANAGED.DURABLE.1)");
+
+        apply(PROFILE).lines().filter(line -> line.startsWith("* SET") && line.contains("<DEST of"))
+                .forEach(line -> mq.mqsc(line.substring(2).replaceFirst("<.*>", "SYSTEM.MANAGED.DURABLE.1")));
+
         assertGranted("QUEUE", "SYSTEM.MANAGED.DURABLE.1", Resource.DURABLE_QUEUE);
     }
 

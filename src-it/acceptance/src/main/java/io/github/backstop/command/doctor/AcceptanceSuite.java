@@ -124,6 +124,8 @@ public final class AcceptanceSuite {
 
     private void subscriptions(Scratch topic) throws MQException, InterruptedException {
         String avoidance = "apply acceptance.mqsc and try again, or " + ProbedFeature.TOPICS.avoidance();
+        report.require(topic.play("question about a subscription", InquiryScenario::play,
+                "give each new topic or selector a new subscriptionName"));
         report.require(topic.play("name of a subscription's queue", ManagedQueueScenarios::name, avoidance));
         report.require(topic.play("put to a subscription's queue", ManagedQueueScenarios::put, avoidance));
         report.require(topic.play("get beside a subscriber", ManagedQueueScenarios::get, avoidance));

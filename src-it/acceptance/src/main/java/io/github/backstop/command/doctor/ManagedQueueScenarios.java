@@ -64,10 +64,12 @@ final class ManagedQueueScenarios {
             Topic topic = TopicProbes.topic(scratch, session);
             session.createDurableConsumer(topic, NAME).close();
             session.unsubscribe(NAME);
-            MessageConsumer subscriber = session.createDurableConsumer(topic, NAME);
-            try (subscriber) {
-                TopicProbes.threshold(scratch, subscriber);
-                return step.run(session, subscriber, TopicProbes.queueOf(subscriber));
+            session.createDurableConsumer(topic, NAME).close();
+            try {
+                TopicProbes.requireThreshold(scratch, NAME, NAME);
+                try (MessageConsumer subscriber = session.createDurableConsumer(topic, NAME)) {
+                    return step.run(session, subscriber, TopicProbes.queueOf(subscriber));
+                }
             } finally {
                 session.unsubscribe(NAME);
             }

@@ -41,13 +41,9 @@ final class SubscriptionScenario {
             session.createSharedDurableConsumer(topic, NAME).close();
             session.unsubscribe(NAME);
             MessageConsumer other = session.createConsumer(topic);
-            MessageConsumer subscriber = session.createSharedDurableConsumer(topic, NAME);
+            session.createSharedDurableConsumer(topic, NAME).close();
             try {
-                String queue;
-                try (subscriber) {
-                    TopicProbes.threshold(scratch, subscriber);
-                    queue = TopicProbes.queueOf(subscriber);
-                }
+                String queue = TopicProbes.requireThreshold(scratch, "", NAME).queue();
                 TopicProbes.publish(scratch, session, ScratchMessages.GOOD);
                 failAndResend(scratch, queue);
                 ProbeFailure.unless(other.receiveNoWait() != null && other.receiveNoWait() == null,

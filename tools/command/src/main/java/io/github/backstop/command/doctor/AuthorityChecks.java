@@ -24,10 +24,11 @@ final class AuthorityChecks {
             A record for one name replaces a generic profile, so each grant repeats what the user can already open.
             It cannot repeat DSP, CHG, CLR or DLT: compare with DISPLAY ENTAUTH. Where the queue manager authorizes by
             group, PRINCIPAL changes the user's whole primary group; use --group.
+            GET or BROWSE on the dead-letter queue reaches every application's dead letters. Only operators need them.
             A put to another queue manager is checked against the transmission queue, unless it goes through a QREMOTE.
             For a cluster queue that is not local, that is SYSTEM.CLUSTER.TRANSMIT.QUEUE by default.""";
-    static final String SUBSCRIPTION_QUEUES = "SYSTEM.MANAGED.**";
-    static final String DURABLE_QUEUES = "SYSTEM.MANAGED.DURABLE.**";
+    /** A generic profile would cover the subscriptions of every application. */
+    private static final String SUBSCRIPTION_QUEUE = "<DEST of the subscription>";
 
     private final MQQueueManager manager;
     private final Grantee grantee;
@@ -53,11 +54,15 @@ final class AuthorityChecks {
     void checkNamedObjects() {
         options.objects().forEach((resource, names) -> names.forEach(name -> checkNamed(resource, name)));
         if (options.checked().contains(Feature.SUBSCRIPTION)) {
-            untestable(Feature.SUBSCRIPTION, Resource.SUBSCRIPTION_QUEUE, SUBSCRIPTION_QUEUES,
-                    needed(Resource.SUBSCRIPTION_QUEUE));
+            report.accept(Finding.warning(Feature.SUBSCRIPTION.id(), "it needs "
+                    + Feature.SUBSCRIPTION.describe(Resource.SUBSCRIPTION_QUEUE, "") + " to move a publication, which "
+                    + "doctor cannot test. DISPLAY SUB names a durable subscription's queue. A non-durable one gets a "
+                    + "new queue at each start, so give its port nonASFTimeout instead",
+                    grantee.grant(Resource.SUBSCRIPTION_QUEUE, SUBSCRIPTION_QUEUE,
+                            needed(Resource.SUBSCRIPTION_QUEUE))));
         }
         if (options.checked().contains(Feature.SUBSCRIPTION_ACTIONS)) {
-            untestable(Feature.SUBSCRIPTION_ACTIONS, Resource.DURABLE_QUEUE, DURABLE_QUEUES,
+            untestable(Feature.SUBSCRIPTION_ACTIONS, Resource.DURABLE_QUEUE, SUBSCRIPTION_QUEUE,
                     needed(Resource.DURABLE_QUEUE));
         }
         if (options.checked().contains(Feature.ALTERNATE_USER)) {

@@ -31,19 +31,17 @@ final class ScratchTopic {
         needed.addAll(Feature.needed(List.of(Feature.SUBSCRIPTION, Feature.DURABLE_SUBSCRIPTION), Resource.TOPIC));
     }
 
-    /** Finds only what an open can test. A lack of RESUME, or on the subscription's queue, shows in a probe. */
+    /** Finds only what an open can test. A lack of RESUME shows in a probe. */
     Optional<Finding> problem() {
         Set<Authority> missing = probe.missing(needed);
         return missing.isEmpty() ? Optional.empty() : Optional.of(refusal("scratch topic", "the user lacks "
                 + Authority.list(missing) + " (" + Reasons.describe(CMQC.MQRC_NOT_AUTHORIZED) + ")"));
     }
 
-    /** Returns an error with all the grants, so that one round of granting is enough. */
+    /** Returns an error with all the authorities, so that one round of granting is enough. */
     Finding refusal(String subject, String why) {
-        return Finding.error(subject, why + "; grant these, where " + OBJECT + " is the name of the one with TOPICSTR("
+        return Finding.error(subject, why + "; grant this, where " + OBJECT + " is the name of the one with TOPICSTR("
                 + Mqsc.quote(topic) + "), or else of the nearest above it",
-                grantee.grant(Resource.TOPIC, OBJECT, probe.toGrant(needed)),
-                grantee.grant(Resource.SUBSCRIPTION_QUEUE, AuthorityChecks.SUBSCRIPTION_QUEUES,
-                        Feature.SUBSCRIPTION.on(Resource.SUBSCRIPTION_QUEUE)));
+                grantee.grant(Resource.TOPIC, OBJECT, probe.toGrant(needed)));
     }
 }

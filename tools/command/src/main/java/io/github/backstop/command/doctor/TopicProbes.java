@@ -2,8 +2,14 @@
 package io.github.backstop.command.doctor;
 
 import com.ibm.mq.MQException;
+import com.ibm.mq.jakarta.jms.MQTopic;
 import com.ibm.msg.client.jakarta.jms.JmsPropertyContext;
 import com.ibm.msg.client.jakarta.wmq.WMQConstants;
+import io.github.backstop.connector.SubscriptionInquiry;
+import io.github.backstop.connector.SubscriptionInquiry.Answer;
+import io.github.backstop.connector.authority.AuthorityProbe;
+import io.github.backstop.connector.authority.Feature;
+import io.github.backstop.connector.authority.Resource;
 import io.github.backstop.port.management.ListenerPortMXBean;
 import jakarta.jms.Connection;
 import jakarta.jms.JMSException;
@@ -17,6 +23,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import javax.management.JMException;
 
@@ -33,27 +40,38 @@ final class TopicProbes {
         try (Connection connection = scratch.connector().connection(scratch.queueManagerId())) {
             connection.start();
             Session session = connection.createSession(true, Session.SESSION_TRANSACTED);
-            int threshold;
-            try (MessageConsumer subscriber = session.createConsumer(topic(scratch, session))) {
-                threshold = threshold(scratch, subscriber);
-            }
+            int threshold = threshold(scratch,
+                    SubscriptionInquiry.ofNonDurable(scratch.manager(), topic(scratch, session).getBaseTopicName()));
+            boolean byName = mayOpenItsQueue(scratch, session);
             ScenarioBean bean = new ScenarioBean(ScratchMessages.GOOD);
-            String reason = deliver(scratch, session, bean, threshold);
+            String reason = deliver(scratch, session, bean, threshold, byName);
             List<String> moved = removeMoved(scratch, session);
             ProbeFailure.unless(moved.equals(List.of(ScratchMessages.POISON))
                     && bean.failedDeliveries().equals(IntStream.rangeClosed(1, threshold).boxed().toList()),
                     "the failed deliveries had the counts " + bean.failedDeliveries() + ", and " + scratch.backout()
                             + " got " + moved + ". " + reason);
-            return "after " + threshold + " XA rollbacks the model queue's BOTHRESH moved the publication";
+            return "after " + threshold + " XA rollbacks the model queue's BOTHRESH moved the publication"
+                    + (byName ? "" : ", with nonASFTimeout. A port needs that if it may not open its queue by name");
+        }
+    }
+
+    /** IBM's connection consumer opens the subscription's queue by name for a move. */
+    private static boolean mayOpenItsQueue(Scratch scratch, Session session) throws JMSException, ProbeFailure {
+        try (MessageConsumer subscriber = session.createConsumer(topic(scratch, session))) {
+            return new AuthorityProbe(scratch.manager(), Resource.SUBSCRIPTION_QUEUE, queueOf(subscriber))
+                    .missing(Feature.SUBSCRIPTION.on(Resource.SUBSCRIPTION_QUEUE)).isEmpty();
         }
     }
 
     /** Returns the port's reason, if it has stopped. */
-    private static String deliver(Scratch scratch, Session session, ScenarioBean bean, int threshold)
+    private static String deliver(Scratch scratch, Session session, ScenarioBean bean, int threshold, boolean byName)
             throws JMSException, MQException, InterruptedException {
         Map<String, String> properties = new HashMap<>(scratch.properties());
         properties.putAll(Map.of("destination", scratch.options().topic().orElseThrow(), "destinationType",
                 Topic.class.getName(), "maximumRetries", String.valueOf(threshold + 1), "recoveryRetries", "0"));
+        if (!byName) {
+            properties.put("nonASFTimeout", "500");
+        }
         try (StandalonePort server = new StandalonePort(bean)) {
             ListenerPortMXBean port = server.start(properties);
             Scratch.await(scratch.timeout(), () -> port.getState().equals("STARTED") || !port.getStoppedBy().isEmpty());
@@ -74,11 +92,9 @@ final class TopicProbes {
             Topic topic = topic(scratch, session);
             session.createDurableConsumer(topic, NAME).close();
             session.unsubscribe(NAME);
-            MessageConsumer subscriber = session.createDurableConsumer(topic, NAME);
+            session.createDurableConsumer(topic, NAME).close();
             try {
-                try (subscriber) {
-                    threshold(scratch, subscriber);
-                }
+                requireThreshold(scratch, NAME, NAME);
                 publish(scratch, session, ScratchMessages.POISON);
                 List<Integer> counts = List.of(resumeAndFail(scratch, session), resumeAndFail(scratch, session));
                 ProbeFailure.unless(counts.equals(List.of(1, 2)), "resumed twice, the subscription gave the delivery "
@@ -99,15 +115,22 @@ final class TopicProbes {
         }
     }
 
+    /** Returns a durable subscription that nobody has open. See {@link #threshold}. */
+    static Answer requireThreshold(Scratch scratch, String clientId, String name) throws MQException, ProbeFailure {
+        Optional<Answer> found = SubscriptionInquiry.ofDurable(scratch.manager(), clientId, name);
+        ProbeFailure.unless(found.isPresent(), "the subscription does not have the name by which a port asks for it");
+        threshold(scratch, found.orElseThrow());
+        return found.orElseThrow();
+    }
+
     /** Nothing is published before this has passed: another backout queue might be one that people watch. */
-    static int threshold(Scratch scratch, MessageConsumer subscriber)
-            throws JMSException, MQException, ProbeFailure {
-        QueueAttributes queue = QueueAttributes.read(scratch.manager(), queueOf(subscriber));
-        ProbeFailure.unless(queue.backoutQueue().equals(scratch.backout()) && queue.threshold() >= 2
-                && queue.threshold() <= ScratchQueues.MAX_THRESHOLD, "the subscription's queue has BOTHRESH("
-                + queue.threshold() + ") BOQNAME(" + queue.backoutQueue() + "), but the topic's model queues must give "
-                + "it BOTHRESH 2 to " + ScratchQueues.MAX_THRESHOLD + " and BOQNAME " + scratch.backout());
-        return queue.threshold();
+    private static int threshold(Scratch scratch, Answer queue) throws ProbeFailure {
+        int threshold = queue.backoutThreshold();
+        ProbeFailure.unless(queue.backoutQueue().equals(scratch.backout()) && threshold >= 2
+                && threshold <= ScratchQueues.MAX_THRESHOLD, "the subscription's queue has BOTHRESH(" + threshold
+                + ") BOQNAME(" + queue.backoutQueue() + "), but the topic's model queues must give it BOTHRESH 2 to "
+                + ScratchQueues.MAX_THRESHOLD + " and BOQNAME " + scratch.backout());
+        return threshold;
     }
 
     static String queueOf(MessageConsumer subscriber) throws JMSException, ProbeFailure {
@@ -116,8 +139,8 @@ final class TopicProbes {
         return name.strip();
     }
 
-    static Topic topic(Scratch scratch, Session session) throws JMSException {
-        return session.createTopic(scratch.options().topic().orElseThrow());
+    static MQTopic topic(Scratch scratch, Session session) throws JMSException {
+        return (MQTopic) session.createTopic(scratch.options().topic().orElseThrow());
     }
 
     static void publish(Scratch scratch, Session session, String body) throws JMSException {

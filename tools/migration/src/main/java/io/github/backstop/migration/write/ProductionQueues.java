@@ -95,7 +95,7 @@ final class ProductionQueues {
         TopicObject topic = new TopicObject(plain(destination.getOrDefault("baseTopicName",
                 activation.getOrDefault("topicName", "${topic of port " + port.name() + "}"))));
         boolean durable = activation.getOrDefault("subscriptionDurability", "").equalsIgnoreCase("Durable");
-        commands(login).subscribe(login.user(), topic, durable, production);
+        commands(login).subscribe(port.name(), login.user(), topic, durable, production);
     }
 
     /** The code does not say which factory goes with which destination, so each of its users gets each grant. */

@@ -16,14 +16,29 @@ import java.util.stream.Collectors;
  */
 final class QueueManagerCommands {
     private static final String CONSUMER_AND_CONSOLE = "GET,BROWSE,INQ,PUT,PASSALL";
+    /** The dead-letter queue holds the messages of every application. */
+    private static final String DEAD_LETTERS = "INQ,PUT,PASSALL";
     private static final String QUEUE = "QUEUE";
     private static final String TOPIC = "TOPIC";
+
+    private static final String DURABLE_NOTE = """
+            * A subscription's queue exists once its port has tried to start. Then
+            * DISPLAY SUB(*) DEST names it, and backstop check prints its grant.
+            """;
+    private static final String NON_DURABLE_NOTE = """
+            * A non-durable subscription gets a new queue at each start, so it has no
+            * grant. Give its port nonASFTimeout, or it may stop at a poison message.
+            """;
+    private static final String RECEIVER_NOTE = """
+            * Keep GET and BROWSE only for the queues that an application receives from.
+            """;
 
     private record Command(String text, boolean complete) { }
 
     /** @param object the words of SET AUTHREC that name it */
     private record Grant(String object, String user, boolean known) { }
 
+    private final Set<String> notes = new LinkedHashSet<>();
     private final Set<Command> definitions = new LinkedHashSet<>();
     /** By input queue, whether all its ports retry by time. Any other port needs the threshold. */
     private final Map<String, Boolean> retriedByTime = new LinkedHashMap<>();
@@ -43,14 +58,14 @@ final class QueueManagerCommands {
         grant(user, QUEUE, queue, CONSUMER_AND_CONSOLE, known);
         newQueue(user, known ? TrashName.of(queue) : queue + ".TRASH", known);
         grant(user, QUEUE, "<BOQNAME of " + queue + ">", CONSUMER_AND_CONSOLE, false);
-        grant(user, QUEUE, "<DEADQ>", CONSUMER_AND_CONSOLE, false);
+        grant(user, QUEUE, "<DEADQ>", DEAD_LETTERS, false);
     }
 
     /**
      * A subscription's queue is a copy of its model. Without the profile, that has the queue manager's usual threshold.
      * With it, only a durable subscriber retries by time.
      */
-    void subscribe(String user, TopicObject topic, boolean durable, boolean production) {
+    void subscribe(String port, String user, TopicObject topic, boolean durable, boolean production) {
         boolean known = topic.isKnown();
         String backout = topic.name() + ".BOQ";
         newQueue(user, backout, known);
@@ -63,14 +78,24 @@ final class QueueManagerCommands {
         models.computeIfAbsent(topic.name(), any -> new LinkedHashSet<>())
                 .add((durable ? " MDURMDL(" : " MNDURMDL(") + quoted(model) + ")");
         topic(user, topic, durable ? "SUB,RESUME" : "SUB", true);
-        grant(user, QUEUE, durable ? "SYSTEM.MANAGED.DURABLE.**" : "SYSTEM.MANAGED.**",
-                durable ? CONSUMER_AND_CONSOLE : "GET,BROWSE,INQ", true);
-        grant(user, QUEUE, "<DEADQ>", CONSUMER_AND_CONSOLE, false);
+        if (durable) { // a generic profile would cover the subscriptions of every application
+            grant(user, QUEUE, "<DEST of the subscription of port " + port + ">", CONSUMER_AND_CONSOLE, false);
+        }
+        grant(user, QUEUE, "<DEADQ>", DEAD_LETTERS, false);
+        notes.add(durable ? DURABLE_NOTE : NON_DURABLE_NOTE);
     }
 
-    /** @param here whether the queue is known to be on this queue manager */
+    /**
+     * The code does not say from which of its queues an application receives, and the others are somebody else's.
+     *
+     * @param here whether the queue is known to be on this queue manager
+     */
     void useQueue(String user, String queue, boolean receives, boolean here) {
-        grant(user, QUEUE, queue, receives ? "GET,BROWSE,INQ,PUT" : "INQ,PUT", here && isName(queue));
+        grant(user, QUEUE, queue, "INQ,PUT", here && isName(queue));
+        if (receives) {
+            grant(user, QUEUE, queue, "GET,BROWSE", false);
+            notes.add(RECEIVER_NOTE);
+        }
     }
 
     /** @param here whether the topic is known to be used on this queue manager */
@@ -116,9 +141,9 @@ final class QueueManagerCommands {
         }
         String open = lines(all, false);
         return lines(all, true) + (open.isEmpty() ? "" : """
-                * The old server's files lack a name in each of these, or its queue manager.
+                * The old server's files lack a name for each of these, or some other fact.
                 * Complete those that apply here, remove their stars, and run them too.
-                """ + open);
+                """ + String.join("", notes) + open);
     }
 
     private static String lines(List<Command> commands, boolean complete) {
