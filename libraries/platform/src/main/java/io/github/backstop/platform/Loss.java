@@ -58,7 +58,8 @@ enum Loss {
             + "JMS_IBM_MsgToken"),
     SUBSCRIPTION_INQUIRY("a port notices a durable subscription's new topic or selector only on a server that has "
             + "opened it before; give each change a new subscriptionName"),
-    TABLE_CIPHERS("a connection with both ccdtURL and TLS properties is refused; use connectionNameList");
+    TABLE_CIPHERS("a connection with ccdtURL is refused, unless its table is JSON and it uses no TLS; "
+            + "use connectionNameList");
 
     private final String text;
 

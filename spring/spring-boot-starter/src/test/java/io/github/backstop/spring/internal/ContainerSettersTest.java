@@ -108,7 +108,14 @@ class ContainerSettersTest {
                         Stream.concat(CARRIED_OVER.stream(), reported().stream()).toList());
     }
 
-    @Tag("slow")
+    /** Only this part also runs with the Spring of Boot 4. */
+    @Tag("spring")
+    @Test
+    void norIsOneOfALaterSpring() {
+        noSetterIsOverlooked();
+    }
+
+    @Tag("spring")
     @ParameterizedTest
     @MethodSource("reported")
     void aValueThatThePortDoesNotUseIsNamed(String setter) {
@@ -120,7 +127,7 @@ class ContainerSettersTest {
         }
     }
 
-    @Tag("slow")
+    @Tag("spring")
     @Test
     void soIsAConcurrencyThatThePortDoesNotHaveAndEachValueBesideAnExecutor() {
         try (Site site = Site.with("ORDERS")) {
@@ -131,7 +138,7 @@ class ContainerSettersTest {
             });
 
             assertThat(site.logged("BSTP4313I")).singleElement().asString()
-                    .contains("task executor", "messages per task");
+                    .contains("concurrency", "task executor", "messages per task");
         }
     }
 

@@ -65,7 +65,9 @@ class StarterVerdictsTest {
             await().until(() -> !Ports.port("in").isStarting());
             return Ports.port("in").getSettings();
         } catch (ApplicationContextException e) {
-            throw e.getCause() instanceof InvalidPropertyException refusal ? refusal : e;
+            // The starter's message has Spring's spelling.
+            throw e.getCause() instanceof InvalidPropertyException refusal
+                    ? InvalidPropertyException.because(refusal.property(), refusal.value(), refusal.allowed()) : e;
         } finally {
             site.application.close();
         }

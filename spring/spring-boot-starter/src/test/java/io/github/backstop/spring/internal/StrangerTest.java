@@ -34,7 +34,7 @@ import org.springframework.context.annotation.Import;
 import org.springframework.core.NestedExceptionUtils;
 
 /** IBM's starter, and a queue manager whose certificate a public authority has signed for another name. */
-@Tag("slow")
+@Tag("spring")
 class StrangerTest {
     @KeptDir
     private static Path directory;
