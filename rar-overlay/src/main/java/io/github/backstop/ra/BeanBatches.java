@@ -18,7 +18,8 @@ import java.util.Optional;
 
 /**
  * The batches that one bean has asked for. Messages in one container transaction also share its persistence context,
- * so only maximumMessages puts them there. IBM's maxMessages counts only for a bean without such a transaction.
+ * so only maximumMessages puts them there, and not where JPA is visible. IBM's maxMessages counts only for a bean
+ * without such a transaction.
  */
 final class BeanBatches {
     private final String port;
@@ -67,25 +68,34 @@ final class BeanBatches {
     /** Returns the most messages in one unit of work for this start, and logs what the user must know about them. */
     int start(Activation activation) {
         PortSettings settings = activation.settings();
+        boolean singly = wouldShareEntities(settings);
         if (!activation.isTrial()) {
-            jpaWarning(settings).ifPresent(found ->
-                    activation.warned(AdapterMessage.JPA_IN_BATCHES.logged(port, found.text(), found.remedy())));
+            if (singly) {
+                activation.warned(AdapterMessage.MESSAGES_FORCED.logged(port, size(settings), jpaObstacle()));
+            }
             if (takesMaxMessages() && size(settings) != maxMessages) {
                 logNoEffect("maximumMessages overrides it");
             }
         }
-        return size(settings);
+        return singly ? 1 : size(settings);
     }
 
     Optional<Finding> jpaWarning(PortSettings settings) {
-        if (size(settings) == 1 || !canShareContainerTransaction() || !seesPersistenceUnit()) {
+        if (!wouldShareEntities(settings)) {
             return Optional.empty();
         }
-        return Optional.of(Rule.JPA_IN_BATCHES.of("port " + port, "the application of bean " + bean + " uses JPA, and "
-                + "maximumMessages=" + size(settings) + " lets messages share one persistence context, so a refresh, "
-                + "clear, detach or bulk update can silently lose another message's changes",
-                "set maximumMessages=1, unless the bean does not use JPA or ends each message with flush() and "
-                        + "clear()"));
+        return Optional.of(Rule.JPA_IN_BATCHES.of("port " + port, "maximumMessages=" + size(settings) + " has no "
+                + "effect, because " + jpaObstacle(), "set maximumMessages=1, or move a bean without JPA into an "
+                + "application of its own"));
+    }
+
+    /** A refresh, clear, detach or bulk update would silently discard another message's changes. */
+    private boolean wouldShareEntities(PortSettings settings) {
+        return size(settings) > 1 && transacted && !config.isHosted() && seesPersistenceUnit();
+    }
+
+    private String jpaObstacle() {
+        return "bean " + bean + " can see a persistence.xml, and JPA can lose updates in a batch";
     }
 
     /** The port's settings alone do not tell, because they may have the maxMessages of another kind of bean. */
@@ -95,11 +105,6 @@ final class BeanBatches {
             return settings.maximumMessages();
         }
         return config.given(MAXIMUM_MESSAGES).map(MAXIMUM_MESSAGES::parse).orElse(takesMaxMessages() ? maxMessages : 1);
-    }
-
-    private boolean canShareContainerTransaction() {
-        boolean receivesDirectly = config.subscription().isEmpty() && config.directReceive();
-        return transacted && receivesDirectly && !config.isHosted();
     }
 
     private boolean seesPersistenceUnit() {

@@ -19,7 +19,6 @@ public enum AdapterMessage {
             + "corrected"),
     MESSAGES_FORCED("BSTP0105W", "port %s: maximumMessages=%s has no effect: each message is a transaction of its own, "
             + "because %s; set it to 1, or remove that cause"),
-    JPA_IN_BATCHES("BSTP2803W", "port %s: %s; %s"),
     NO_EFFECT("BSTP0106I", "%s: %s=%s is accepted and has no effect. %s"),
     IGNORED_ON_TOPIC("BSTP0377W", "port %s: %s has no effect, because IBM's connection consumer ignores it on a topic; "
             + "set nonASFTimeout (with one session or a shared subscription), or subscribe a queue with DEFINE SUB"),

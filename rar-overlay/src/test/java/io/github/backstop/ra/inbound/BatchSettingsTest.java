@@ -57,9 +57,9 @@ class BatchSettingsTest extends ReplyingSite {
     }
 
     @ParameterizedTest
-    @CsvSource({"ASF, , true, 3, 0", "MARKING, , true, 3, 0", "NON_ASF, , true, 3, 0", "ASF, 10, true, 1, 1",
-        "NON_ASF, 2, true, 2, 1", "ASF, 10, false, 1, 0"})
-    void onlyMaximumMessagesSharesAContainerTransactionAndJpaGetsAWarning(Consumers consumer, String maximumMessages,
+    @CsvSource({"ASF, , true, 3, 0", "MARKING, , true, 3, 0", "NON_ASF, , true, 3, 0", "ASF, 10, true, 3, 1",
+        "NON_ASF, 2, true, 3, 1", "ASF, 10, false, 1, 0", "NON_ASF, 2, false, 2, 0"})
+    void onlyMaximumMessagesSharesAContainerTransactionAndNeverWithJpa(Consumers consumer, String maximumMessages,
             boolean jpa, int transactions, int warnings) throws Exception {
         if (jpa) {
             addPersistenceUnit(transacted);
@@ -74,7 +74,6 @@ class BatchSettingsTest extends ReplyingSite {
         await().until(() -> port.getCommitted() == 3);
         assertThat(deliveringTransactions).hasSize(transactions);
         assertThat(logged(UNUSED)).singleElement().asString().contains("only maximumMessages");
-        assertThat(logged("BSTP0105W")).isEmpty();
         assertJpaWarnings(warnings);
     }
 
@@ -131,22 +130,9 @@ class BatchSettingsTest extends ReplyingSite {
 
             start(transacted, spec -> spec.setListenerPortJndi("lp/port"));
 
-            await().until(() -> !logged("BSTP2803W").isEmpty());
+            await().until(() -> !logged("BSTP0105W").isEmpty());
             assertJpaWarnings(1);
         }
-    }
-
-    @Test
-    void aPortThatCanNeverFormBatchesDoesNotWarnOfJpa() throws Exception {
-        addPersistenceUnit(transacted);
-
-        start(transacted, spec -> {
-            spec.setMaximumMessages("10");
-            spec.setDirectReceive("false");
-        });
-
-        assertThat(logged("BSTP0105W")).hasSize(1);
-        assertJpaWarnings(0);
     }
 
     private static Consumer<BackstopActivationSpec> nonAsf(Consumer<BackstopActivationSpec> values) {
@@ -168,9 +154,9 @@ class BatchSettingsTest extends ReplyingSite {
     }
 
     private void assertJpaWarnings(int count) throws JMException {
-        assertThat(logged("BSTP2803W")).hasSize(count);
+        assertThat(logged("BSTP0105W")).hasSize(count).allMatch(line -> line.contains("persistence.xml"));
         assertThat(findings("JPA_IN_BATCHES")).hasSize(count)
-                .allMatch(found -> found.severity() == Finding.Severity.WARNING);
+                .allMatch(found -> found.severity() == Finding.Severity.NOTE);
     }
 
     private List<String> logged(String start) {

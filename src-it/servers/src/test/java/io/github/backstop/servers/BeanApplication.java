@@ -32,14 +32,16 @@ import io.github.backstop.servers.styles.Invoice;
 import io.github.backstop.servers.styles.InvoiceBean;
 import io.github.backstop.servers.styles.InvoiceEjb;
 import io.github.backstop.servers.styles.InvoiceService;
+import io.github.backstop.servers.styles.JdbcInvoiceBean;
 import java.io.IOException;
 import java.net.URISyntaxException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The table's application, with one bean for each cell and for each port of sequences. */
+/** The table's applications, with one bean for each cell and for each port of sequences. */
 record BeanApplication(List<BeanCell> cells, List<SequencePort> sequencePorts) {
 
     private static final String CLASSES = "WEB-INF/classes/";
@@ -47,20 +49,24 @@ record BeanApplication(List<BeanCell> cells, List<SequencePort> sequencePorts) {
     private static final List<String> ONE_INSTANCE =
             Stream.concat(KeptObjects.PORTS.stream(), AfterCommitSends.PORTS.stream()).toList();
 
-    /** Each is also the name of a bean and of a queue. */
+    /** Those of the application without JPA. Each is also the name of a bean and of a queue. */
     List<String> ports() {
-        return Stream.of(cells.stream().map(BeanCell::name), sequencePorts.stream().map(SequencePort::name),
+        return Stream.of(cells(true).map(BeanCell::name), sequencePorts.stream().map(SequencePort::name),
                 ONE_INSTANCE.stream()).flatMap(names -> names).toList();
     }
 
+    private Stream<BeanCell> cells(boolean batches) {
+        return cells.stream().filter(cell -> cell.batches() == batches);
+    }
+
     String mqsc() {
-        return ports().stream()
+        return Stream.concat(ports().stream(), cells(false).map(BeanCell::name))
                 .map("DEFINE QLOCAL(%1$s) BOTHRESH(0) BOQNAME(%1$s.BOQ)\nDEFINE QLOCAL(%1$s.BOQ)\n"::formatted)
                 .collect(Collectors.joining());
     }
 
     Archive archive(BeanServer server) throws IOException, URISyntaxException {
-        Stream<String> beans = Stream.of(cells.stream().map(BeanCell::descriptor),
+        Stream<String> beans = Stream.of(cells(true).map(BeanCell::descriptor),
                 sequencePorts.stream().map(SequencePort::descriptor), KeptObjects.descriptors(),
                 AfterCommitSends.descriptors()).flatMap(descriptors -> descriptors);
         Archive archive = server.edition().warWithSpring()
@@ -76,13 +82,20 @@ record BeanApplication(List<BeanCell> cells, List<SequencePort> sequencePorts) {
                 .text("WEB-INF/ejb-jar.xml", BeanDescriptors.ejbJar(beans))
                 .text("WEB-INF/glassfish-ejb-jar.xml", BeanDescriptors.glassFish(ports(), ONE_INSTANCE))
                 .file("WEB-INF/", Path.of("src/test/resources/chaos/jboss-ejb3.xml"));
-        if (cells.isEmpty()) {
-            return archive;
+        return cells(true).findAny().isEmpty() ? archive
+                : archive.classes(CLASSES, Invoice.class, JdbcInvoiceBean.class);
+    }
+
+    /** Returns the application of the cells without batches, if there are any. */
+    Optional<BeanServer.JpaApplication> jpa(BeanServer server) throws IOException, URISyntaxException {
+        List<String> names = cells(false).map(BeanCell::name).toList();
+        if (names.isEmpty()) {
+            return Optional.empty();
         }
-        return archive.libraries("WEB-INF/lib/", Backstopped.class)
+        Archive archive = BeanDescriptors.war(cells(false).map(BeanCell::descriptor), names)
+                .libraries("WEB-INF/lib/", Backstopped.class)
                 .classes(CLASSES, Invoice.class, InvoiceBean.class, InterceptedBean.class, InvoiceEjb.class,
-                        InvoiceService.class)
-                .text(CLASSES + "META-INF/persistence.xml",
-                        BeanDescriptors.persistence(server == BeanServer.WILDFLY ? "java:/jdbc/shop" : "jdbc/shop"));
+                        InvoiceService.class);
+        return Optional.of(server.withPersistenceUnit(archive, names));
     }
 }

@@ -5,6 +5,7 @@ import io.github.backstop.servers.styles.InterceptedBean;
 import io.github.backstop.servers.styles.Invoice;
 import io.github.backstop.servers.styles.InvoiceBean;
 import io.github.backstop.servers.styles.InvoiceBean.Style;
+import io.github.backstop.servers.styles.JdbcInvoiceBean;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
@@ -29,6 +30,7 @@ record BeanCell(Style style, Fault fault, boolean batches) {
     static Stream<BeanCell> all() {
         return Stream.of(Style.values()).flatMap(style -> Stream.of(Fault.values()).flatMap(fault ->
                 Stream.of(new BeanCell(style, fault, false), new BeanCell(style, fault, true))))
+                .filter(cell -> !cell.batches || cell.style == Style.JDBC || cell.style == Style.CATCH)
                 .filter(cell -> cell.fault != Fault.FATAL || cell.style == Style.CATCH);
     }
 
@@ -42,7 +44,8 @@ record BeanCell(Style style, Fault fault, boolean batches) {
     }
 
     String descriptor() {
-        return BeanDescriptors.bean(name(), style == Style.BACKSTOPPED ? InterceptedBean.class : InvoiceBean.class,
+        Class<?> singly = style == Style.BACKSTOPPED ? InterceptedBean.class : InvoiceBean.class;
+        return BeanDescriptors.bean(name(), batches ? JdbcInvoiceBean.class : singly,
                 style == Style.BEAN_MANAGED ? "Bean" : "Container", "profile=production keepOrder=false "
                 + "redeliveryDelay=500 maximumRedeliveryDelay=2000 outagePause=2 outagePauseLimit=2 "
                 + "poisonExceptions=state:23505,state:23503 retryFor=" + RETRY_FOR.toSeconds()
@@ -71,11 +74,6 @@ record BeanCell(Style style, Fault fault, boolean batches) {
     List<String> good() {
         return Stream.concat(Stream.of(firstMessage()), messages().stream()).filter(text -> !bad().contains(text))
                 .toList();
-    }
-
-    /** The rollback of a batch does not undo what the bean has committed separately. */
-    boolean mayRepeatRows() {
-        return batches && (style == Style.EJB_NEW || style == Style.CDI_NEW || style == Style.CATCH_CDI);
     }
 
     /** Only the bean sees the failure of a statement. */

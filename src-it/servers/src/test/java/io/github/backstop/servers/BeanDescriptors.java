@@ -3,6 +3,8 @@ package io.github.backstop.servers;
 
 import static java.util.stream.Collectors.joining;
 
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.Collection;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -61,6 +63,14 @@ final class BeanDescriptors {
                 </ejb>""".formatted(port, oneInstance.contains(port) ? NO_SPARE_INSTANCES : ""))
                 .collect(joining("", "<glassfish-ejb-jar><enterprise-beans>",
                         "</enterprise-beans></glassfish-ejb-jar>"));
+    }
+
+    /** Returns a WAR with the descriptors of these beans, each of which has its port's name. */
+    static Archive war(Stream<String> beans, Collection<String> ports) throws IOException {
+        return new Archive().text("WEB-INF/beans.xml", "")
+                .text("WEB-INF/ejb-jar.xml", ejbJar(beans))
+                .text("WEB-INF/glassfish-ejb-jar.xml", glassFish(ports))
+                .file("WEB-INF/", Path.of("src/test/resources/chaos/jboss-ejb3.xml"));
     }
 
     static String persistence(String dataSource) {

@@ -34,8 +34,7 @@ final class BeanLedger {
     /** @param allRows of every cell */
     void judgeAtEnd(BeanCell cell, List<String> allRows) {
         ServerPort port = ports.port(cell.name());
-        Stream<String> own = allRows.stream().filter(row -> row.startsWith(cell.name() + " ")).sorted();
-        List<String> rows = (cell.mayRepeatRows() ? own.distinct() : own).toList();
+        List<String> rows = allRows.stream().filter(row -> row.startsWith(cell.name() + " ")).sorted().toList();
         require(cell, rows.equals(cell.good().stream().sorted().toList()), "rows", rows);
         List<String> moved = queues.texts(cell.backoutQueue());
         require(cell, moved.equals(cell.bad()), "moved", moved);

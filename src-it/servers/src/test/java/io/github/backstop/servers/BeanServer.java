@@ -3,7 +3,6 @@ package io.github.backstop.servers;
 
 import static java.util.stream.Collectors.joining;
 
-import io.github.backstop.testing.FreePorts;
 import io.github.backstop.testing.database.DatabaseProduct;
 import java.io.File;
 import java.io.IOException;
@@ -11,6 +10,7 @@ import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Starts a server with the distribution's production set-up, without TLS, the console and the sample. */
@@ -20,12 +20,25 @@ enum BeanServer {
     PAYARA_CHANGED;
 
     private static final String APPLICATION = "beans.war";
+    private static final String JPA_APPLICATION = "jpa.war";
+
+    /** A second application, because a persistence unit would keep all beans of the first from batches. */
+    record JpaApplication(Archive archive, List<String> beans) { }
 
     /**
      * @param httpPort for Payara and GlassFish
      * @param pools    further connection factories, in the language of the server's set-up file
      */
-    record Additions(int httpPort, String pools) { }
+    record Additions(int httpPort, String pools, Optional<JpaApplication> jpa) {
+        Additions(int httpPort, String pools) {
+            this(httpPort, pools, Optional.empty());
+        }
+
+        /** Returns the command of Payara and WildFly that deploys the applications. */
+        String deployment() {
+            return "deploy " + APPLICATION + (jpa.isPresent() ? "\ndeploy " + JPA_APPLICATION : "");
+        }
+    }
 
     boolean isPayara() {
         return this == PAYARA_6 || this == PAYARA_7 || this == PAYARA_CHANGED || this == GLASSFISH;
@@ -46,12 +59,12 @@ enum BeanServer {
         return this == LIBERTY_JAVAX ? Edition.JAVAX : Edition.JAKARTA;
     }
 
-    /** @param beans the names of the application's message-driven beans */
-    ServerProcess start(Archive application, List<String> beans, int mqPort, int databasePort)
-            throws IOException, URISyntaxException {
-        return start(application, beans, mqPort, databasePort, new Additions(FreePorts.one(), ""));
+    JpaApplication withPersistenceUnit(Archive war, List<String> beans) {
+        return new JpaApplication(war.text("WEB-INF/classes/META-INF/persistence.xml",
+                BeanDescriptors.persistence(this == WILDFLY ? "java:/jdbc/shop" : "jdbc/shop")), beans);
     }
 
+    /** @param beans the names of the application's message-driven beans */
     ServerProcess start(Archive application, List<String> beans, int mqPort, int databasePort, Additions additions)
             throws IOException, URISyntaxException {
         Site site = Site.prepare("BeanTableIT-" + this, System.getProperty("servers.client"), mqPort, List.of())
@@ -59,6 +72,9 @@ enum BeanServer {
         List<String> libraries = ChaosDatabase.copyLibraries(site, DatabaseProduct.POSTGRESQL);
         new ChaosSetup(site, ChaosPool.of(DatabaseProduct.POSTGRESQL), libraries).writeVariables(databasePort);
         site.edition().adapt(application.write(site.directory().resolve(APPLICATION)));
+        if (additions.jpa().isPresent()) {
+            site.edition().adapt(additions.jpa().get().archive().write(site.directory().resolve(JPA_APPLICATION)));
+        }
         if (this == PAYARA_CHANGED) {
             ChangedAdapter.misspell(site.directory().resolve("backstop.rar"), "getExistingResourceList");
         }
@@ -76,7 +92,7 @@ enum BeanServer {
     private static String payaraCommands(Additions additions) throws IOException {
         return shipped("postgresql.asadmin") + shipped("payara.asadmin")
                 .replaceAll(":ssl\\w+=\\S+?}|deploy .*console.war\n", "")
-                .replace("deploy " + APPLICATION, additions.pools() + "deploy " + APPLICATION);
+                .replace("deploy " + APPLICATION, additions.pools() + additions.deployment());
     }
 
     /** GlassFish has another form of variables, and its embedded edition takes neither quotes nor JVM options. */
@@ -103,7 +119,8 @@ enum BeanServer {
     private static ServerProcess wildFly(Site site, Additions additions) throws IOException {
         String dataSource = shipped("postgresql.cli").replace("module add", WildFly.ownModules(site));
         String adapter = shipped("wildfly.cli").replaceAll("./config-properties=ssl.*\n|deploy .*\\.ear\n", "")
-                .replace("cd /\n", additions.pools() + "cd /\n");
+                .replace("cd /\n", additions.pools() + "cd /\n")
+                .replace("deploy " + APPLICATION, additions.deployment());
         WildFly wildFly = new WildFly();
         ServerProcess server = wildFly.launch(site);
         wildFly.configure(site, site.write(dataSource + adapter, "beans.cli"));
@@ -113,9 +130,9 @@ enum BeanServer {
     private static ServerProcess liberty(Site site, List<String> beans, Additions additions, String... features)
             throws IOException {
         String added = Stream.of(features).map("<feature>%s</feature>"::formatted).collect(joining());
-        String specifications = beans.stream()
-                .map("<jmsActivationSpec id='beans/%s'><properties.backstop/></jmsActivationSpec>"::formatted)
-                .collect(joining());
+        String specifications = specifications("beans", beans) + additions.jpa().map(jpa ->
+                "<application location='${BACKSTOP_HOME}/" + JPA_APPLICATION + "'/>"
+                        + specifications("jpa", jpa.beans())).orElse("");
         site.write(shipped("liberty.xml")
                 .replaceAll("\\s+ssl\\w+=\"[^\"]+\"|<application type=\"ear\".*|type=\"ejb\"", "")
                 .replaceAll("<feature>(appSecurity|restfulWS).*|(?s:<basicRegistry>.*</basicRegistry>)", "")
@@ -124,6 +141,11 @@ enum BeanServer {
                         + "<applicationManager startTimeout='10m'/>" + specifications), Liberty.SERVER + "server.xml");
         site.write(shipped("postgresql.xml"), Liberty.SERVER + "configDropins/defaults/database.xml");
         return new Liberty().launch(site);
+    }
+
+    private static String specifications(String application, List<String> beans) {
+        return beans.stream().map(bean -> "<jmsActivationSpec id='" + application + "/" + bean
+                + "'><properties.backstop/></jmsActivationSpec>").collect(joining());
     }
 
     private static String shipped(String file) throws IOException {

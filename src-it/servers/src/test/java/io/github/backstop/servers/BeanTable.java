@@ -30,7 +30,8 @@ record BeanTable(List<BeanCell> cells, ChaosDatabase database, ClientQueues queu
         Path store = Files.createTempDirectory(Path.of(System.getProperty("servers.target")), "store");
         EmbeddedQueueManager.Builder queueManager = EmbeddedQueueManager.named("QM1").port(FreePorts.one())
                 .store(store).mqsc(application.mqsc());
-        BeanServer.Additions additions = new BeanServer.Additions(FreePorts.one(), FurtherPools.of(product));
+        BeanServer.Additions additions = new BeanServer.Additions(FreePorts.one(), FurtherPools.of(product),
+                application.jpa(product));
         try (ChaosDatabase database = new ChaosDatabase();
                 ClientQueues queues = new ClientQueues("QM1", queueManager.start());
                 ServerProcess server = product.start(application.archive(product), application.ports(), queues.port(),

@@ -6,11 +6,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.github.backstop.servers.duplicates.IdempotentBean;
+import io.github.backstop.servers.duplicates.JpaIdempotentBean;
 import io.github.backstop.servers.duplicates.Receipt;
+import io.github.backstop.testing.FreePorts;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -43,6 +45,10 @@ class DuplicatesIT {
             return style + "." + mode;
         }
 
+        boolean usesJpa() {
+            return style == IdempotentBean.Style.JPA;
+        }
+
         boolean failsOnDuplicates() {
             return style == IdempotentBean.Style.ID_LAST;
         }
@@ -66,6 +72,7 @@ class DuplicatesIT {
 
     private final List<Port> all = Stream.of(IdempotentBean.Style.values())
             .flatMap(style -> Stream.of(Mode.values()).map(mode -> new Port(style, mode)))
+            .filter(port -> !port.usesJpa() || port.mode() == Mode.SINGLY)
             .filter(port -> !port.failsOnDuplicates() || port.mode() != Mode.STRICT).toList();
     private final List<String> names = all.stream().map(Port::name).toList();
 
@@ -75,8 +82,11 @@ class DuplicatesIT {
         String definitions = names.stream()
                 .map("DEFINE QLOCAL(%1$s) BOTHRESH(0) BOQNAME(%1$s.BOQ)\nDEFINE QLOCAL(%1$s.BOQ)\n"::formatted)
                 .collect(joining());
+        BeanServer.Additions jpa = new BeanServer.Additions(FreePorts.one(), "", Optional.of(
+                product.withPersistenceUnit(application(true, JpaIdempotentBean.class, Receipt.class), names(true))));
         try (ChaosDatabase database = new ChaosDatabase(); ClientQueues queues = new ClientQueues("QM1", definitions);
-                ServerProcess server = product.start(application(product), names, queues.port(), database.port());
+                ServerProcess server = product.start(application(false), names(false), queues.port(), database.port(),
+                        jpa);
                 ServerPorts ports = ServerPorts.of(server.java())) {
             database.execute("create table seen (id text primary key); create table receipt (id text, body text)");
             dropADuplicateOnANewConnection(database, queues, ports.port(names.get(0)));
@@ -119,15 +129,14 @@ class DuplicatesIT {
         }
     }
 
-    private Archive application(BeanServer product) throws IOException {
-        Stream<String> beans = all.stream().map(port ->
-                BeanDescriptors.bean(port.name(), IdempotentBean.class, "Container", port.mode().settings));
-        return new Archive().classes("WEB-INF/classes/", IdempotentBean.class, Receipt.class)
-                .text("WEB-INF/beans.xml", "")
-                .text("WEB-INF/ejb-jar.xml", BeanDescriptors.ejbJar(beans))
-                .text("WEB-INF/glassfish-ejb-jar.xml", BeanDescriptors.glassFish(names))
-                .file("WEB-INF/", Path.of("src/test/resources/chaos/jboss-ejb3.xml"))
-                .text("WEB-INF/classes/META-INF/persistence.xml",
-                        BeanDescriptors.persistence(product == BeanServer.WILDFLY ? "java:/jdbc/shop" : "jdbc/shop"));
+    private List<String> names(boolean jpa) {
+        return all.stream().filter(port -> port.usesJpa() == jpa).map(Port::name).toList();
+    }
+
+    private Archive application(boolean jpa, Class<?>... further) throws IOException {
+        Stream<String> beans = all.stream().filter(port -> port.usesJpa() == jpa).map(port -> BeanDescriptors.bean(
+                port.name(), jpa ? JpaIdempotentBean.class : IdempotentBean.class, "Container", port.mode().settings));
+        return BeanDescriptors.war(beans, names(jpa)).classes("WEB-INF/classes/", IdempotentBean.class)
+                .classes("WEB-INF/classes/", further);
     }
 }

@@ -72,7 +72,7 @@ class JpaBatchesIT {
 
     @ParameterizedTest
     @EnumSource
-    void noUpdateIsLostWithoutAWarning(Product product, @TempDir Path scratch) throws Exception {
+    void noUpdateIsLost(Product product, @TempDir Path scratch) throws Exception {
         List<String> ports = layouts().flatMap(layout -> layout.ports().stream()).toList();
         String definitions = "DEFINE QLOCAL(DEAD)\nALTER QMGR DEADQ(DEAD)\n" + ports.stream()
                 .map("DEFINE QLOCAL(%1$s) BOTHRESH(0) BOQNAME(%1$s.BOQ)\nDEFINE QLOCAL(%1$s.BOQ)\n"::formatted)
@@ -139,28 +139,25 @@ class JpaBatchesIT {
         for (Layout layout : Layout.values()) {
             assertThat(log).contains("BSTP0106I port " + layout.singly() + ": maxMessages=10");
         }
-        assertThat(Pattern.compile("BSTP2803W (port \\S+):").matcher(log).results().map(match -> match.group(1)))
+        assertThat(Pattern.compile("BSTP0105W (port \\S+):.*persistence.xml").matcher(log).results().map(match -> match.group(1)))
                 .hasSameElementsAs(portsAtRisk());
     }
 
-    /** Findings about the server itself, such as its lack of TLS, are accepted throughout. */
+    /** Findings about the server itself, such as its lack of TLS, are accepted. */
     private static void assertCheck(ConsoleAccess console) throws InterruptedException {
         JSONArray findings = new JSONObject(console.attempt("check --json").out()).getJSONArray("findings");
-        List<String> warned = new ArrayList<>();
+        List<String> noted = new ArrayList<>();
         Set<String> ofServer = new TreeSet<>();
         for (int i = 0; i < findings.length(); i++) {
             JSONObject finding = findings.getJSONObject(i);
             if (finding.getString("rule").equals("JPA_IN_BATCHES")) {
-                warned.add(finding.getString("subject"));
+                noted.add(finding.getString("subject"));
             } else if (!finding.getString("subject").startsWith("port ")) {
                 ofServer.add(finding.getString("rule"));
             }
         }
-        assertThat(warned).containsExactlyInAnyOrderElementsOf(portsAtRisk());
-
-        String check = "check --accept " + String.join(",", ofServer);
-        assertThat(console.attempt(check).exitCode()).isOne();
-        assertThat(console.run(check + ",JPA_IN_BATCHES")).contains("Passed");
+        assertThat(noted).containsExactlyInAnyOrderElementsOf(portsAtRisk());
+        assertThat(console.run("check --accept " + String.join(",", ofServer))).contains("Passed");
     }
 
     private static List<String> portsAtRisk() {
@@ -173,21 +170,21 @@ class JpaBatchesIT {
         Bank bank = new Bank(database, queues, ports);
         for (Layout layout : Layout.values()) {
             if (layout.updatesAccounts()) {
-                assertThat(bank.updatesKept(layout.singly(), "")).as(layout.singly()).isEqualTo(MESSAGES);
+                for (String port : layout.ports()) {
+                    assertThat(bank.updatesKept(port)).as(port).isEqualTo(MESSAGES);
+                }
             }
         }
-        assertThat(bank.updatesKept(Layout.WAR.batched(), "")).as("the loss that is warned of").isLessThan(MESSAGES);
-        assertThat(bank.updatesKept(Layout.WAR.batched(), RefreshingBean.CURED)).isEqualTo(MESSAGES);
     }
 
     private record Bank(ChaosDatabase database, ClientQueues queues, ServerPorts ports) {
-        int updatesKept(String port, String suffix) throws SQLException {
-            String account = port + suffix;
-            database.execute("insert into account values ('" + account + "', 0, 1)");
+        /** The account has the port's name. */
+        int updatesKept(String port) throws SQLException {
+            database.execute("insert into account values ('" + port + "', 0, 1)");
             long commits = ports.port(port).number("Committed") + MESSAGES;
-            queues.send(port, Collections.nCopies(MESSAGES, account));
+            queues.send(port, Collections.nCopies(MESSAGES, port));
             await().alias(port).until(() -> ports.port(port).number("Committed") == commits);
-            return Integer.parseInt(database.query("select balance from account where id = ?", account).get(0));
+            return Integer.parseInt(database.query("select balance from account where id = ?", port).get(0));
         }
     }
 }

@@ -11,7 +11,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Only a listener port's maxMessages becomes maximumMessages. */
+/** No migrated bean shares a container transaction between messages. */
 class BatchesTest {
     @TempDir
     private Path directory;
@@ -43,12 +43,13 @@ class BatchesTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 10})
-    void aListenerPortKeepsItsBatchesWithAWarning(int size) throws IOException {
+    void aListenerPortDeliversSinglyAndTheReportHasItsOldValue(int size) throws IOException {
         String report = new TestCell(directory)
                 .replace(TestCell.SERVER, "maxMessages=\"1\"", "maxMessages='" + size + "'").migrate();
 
-        assertThat(report).contains("maximumMessages=" + size + ",").doesNotContain("nothing is to be done");
+        assertThat(report).contains("maximumMessages=1,").doesNotContain("nothing is to be done");
         assertThat(report.lines().filter(line -> line.contains("BSTP0515I"))).hasSize(size > 1 ? 1 : 0)
-                .allMatch(line -> line.contains("ClaimsPort") && line.contains("JPA can silently lose updates"));
+                .allMatch(line -> line.contains("ClaimsPort") && line.contains("has maxMessages 10")
+                        && line.contains("set maximumMessages=10"));
     }
 }

@@ -63,7 +63,7 @@ public final class PortProperties {
             .withInteraction("In a container transaction, only new messages of an IBM MQ queue are batched, and the "
                     + "threshold must not be 1. Other beans need nonASFTimeout and nonASFRollbackEnabled. A failure "
                     + "backs out the whole batch. Messages in one container transaction share its persistence context "
-                    + "and transaction-scoped beans, so a bean that uses JPA can lose updates.");
+                    + "and transaction-scoped beans, so a bean that can see a persistence.xml gets no batches.");
 
     public static final PropertyDefinition<InitialState> INITIAL_STATE = PropertyDefinition
             .choice("initialState", InitialState.STARTED, "Whether the port starts with its application or waits for "

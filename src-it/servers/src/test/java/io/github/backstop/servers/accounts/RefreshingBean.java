@@ -10,23 +10,15 @@ import jakarta.persistence.PersistenceContext;
 
 /** Adds 1 to the account that the message names. In a batch, its refresh discards the previous message's update. */
 public class RefreshingBean implements MessageListener {
-    /** The end of the names of those accounts that get the manual's cure. */
-    public static final String CURED = "CURED";
-
     @PersistenceContext
     private EntityManager entities;
 
     @Override
     public void onMessage(Message message) {
         try {
-            String id = message.getBody(String.class);
-            Account account = entities.find(Account.class, id);
+            Account account = entities.find(Account.class, message.getBody(String.class));
             entities.refresh(account);
             account.add(1);
-            if (id.endsWith(CURED)) {
-                entities.flush();
-                entities.clear();
-            }
         } catch (JMSException e) {
             throw new EJBException(e);
         }

@@ -5,8 +5,6 @@ import jakarta.ejb.EJBException;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
 import jakarta.jms.MessageListener;
-import jakarta.persistence.EntityManager;
-import jakarta.persistence.PersistenceContext;
 import java.lang.reflect.UndeclaredThrowableException;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -23,9 +21,6 @@ public class IdempotentBean implements MessageListener {
 
     private static final String INSERT_ROW = "insert into receipt values (gen_random_uuid(), ?)";
 
-    @PersistenceContext
-    private EntityManager entities;
-
     @Override
     public void onMessage(Message message) {
         try {
@@ -40,10 +35,8 @@ public class IdempotentBean implements MessageListener {
         try (Connection connection = InitialContext.<DataSource>doLookup("jdbc/shop").getConnection()) {
             begin(style, connection, body);
             execute(connection, "insert into seen values (?)", body);
-            if (style == Style.JPA) {
-                entities.persist(new Receipt(body));
-            } else if (style != Style.ID_LAST) {
-                execute(connection, INSERT_ROW, body);
+            if (style != Style.ID_LAST) {
+                insertRow(connection, body);
             }
         } catch (SQLException e) {
             if (style != Style.CARELESS && !"23505".equals(e.getSQLState())) {
@@ -54,7 +47,11 @@ public class IdempotentBean implements MessageListener {
         }
     }
 
-    private void begin(Style style, Connection connection, String body) throws SQLException {
+    void insertRow(Connection connection, String body) throws SQLException {
+        execute(connection, INSERT_ROW, body);
+    }
+
+    void begin(Style style, Connection connection, String body) throws SQLException {
         switch (style) {
             case ID_FIRST -> { }
             case CARELESS -> {
@@ -64,7 +61,7 @@ public class IdempotentBean implements MessageListener {
                     connection.setAutoCommit(false);
                 }
             }
-            case JPA -> entities.find(Receipt.class, body);
+            case JPA -> throw new IllegalArgumentException("this style needs a JpaIdempotentBean");
             case READ_ONLY -> askForReadOnly(connection);
             case ISOLATED -> execute(connection, "set transaction isolation level repeatable read");
             case ID_LAST -> execute(connection, INSERT_ROW, body);

@@ -49,7 +49,7 @@ public class InvoiceBean implements MessageListener {
                 entities.persist(invoice);
                 entities.flush();
             }
-            case JPA_QUERY -> { // in a batch, the query flushes the row of the message before
+            case JPA_QUERY -> {
                 entities.createQuery("select count(i) from Invoice i").getSingleResult();
                 entities.persist(invoice);
             }

@@ -127,8 +127,6 @@ public final class Planner {
             topic.checkWildcards(destination);
             topic.subscription(activation, administered);
         }
-        PortSettingsPlan.batches(administered, activation).ifPresent(text ->
-                findings.add(Kind.BATCH, port.source(), subject + " " + text));
         return new PortPlan(port.name(), administered, activation, beans.stream().filter(bean -> !bean.bean().isEmpty())
                 .toList(), jndiName(port), port.description(), lookups);
     }

@@ -8,7 +8,6 @@ import io.github.backstop.migration.cell.Source;
 import io.github.backstop.migration.plan.Finding.Kind;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.Optional;
 
 /** WebSphere's names and values as those of the administered object and the activation specification: C.1, C.4. */
 final class PortSettingsPlan {
@@ -25,7 +24,7 @@ final class PortSettingsPlan {
         Map<String, String> settings = new LinkedHashMap<>();
         number(settings, "maximumRetries", "maxRetries", port.maxRetries(), 0, port.source());
         number(settings, "maximumSessions", "maxSessions", port.maxSessions(), 1, port.source());
-        number(settings, "maximumMessages", "maxMessages", port.maxMessages(), 1, port.source());
+        deliverSingly(settings, server, port);
         settings.put("initialState", port.started() ? "STARTED" : "STOPPED");
         service(settings, server, "MAX.RECOVERY.RETRIES", "recoveryRetries", 0);
         service(settings, server, "RECOVERY.RETRY.INTERVAL", "recoveryInterval", 1);
@@ -48,19 +47,16 @@ final class PortSettingsPlan {
         return activation;
     }
 
-    /**
-     * Says what the messages of a batch share. Returns nothing for a port without batches. It always warns of JPA,
-     * because a cell need not include its applications' archives.
-     */
-    static Optional<String> batches(Map<String, String> settings, Map<String, String> activation) {
-        String most = settings.getOrDefault("maximumMessages", "1");
-        if (most.equals("1")) {
-            return Optional.empty();
+    /** Every port delivers singly, because a cell need not include the archives that would show JPA. */
+    private void deliverSingly(Map<String, String> settings, ServerConfig server, ListenerPortConfig port) {
+        number(settings, "maximumMessages", "maxMessages", port.maxMessages(), 1, port.source());
+        String most = settings.put("maximumMessages", "1");
+        if (most != null && !most.equals("1")) {
+            findings.add(Kind.BATCH, port.source(), "listener port " + port.name() + " has maxMessages " + most
+                    + ", but now delivers each message singly, because JPA can silently lose updates in a batch. For "
+                    + "batches, set maximumMessages=" + most + "; a bean that can see a persistence.xml gets none. "
+                    + withoutTransaction(activation(server)));
         }
-        return Optional.of("has maxMessages " + most + ", so a bean that uses JPA can silently lose updates: new "
-                + "messages of a queue share a container transaction and its persistence context. For such a bean, "
-                + "set maximumMessages=1, or end each message with flush() and clear(). After a failure, the messages "
-                + "are delivered one by one. " + withoutTransaction(activation));
     }
 
     /** Returns a sentence about the batches of a bean without a container transaction. */
