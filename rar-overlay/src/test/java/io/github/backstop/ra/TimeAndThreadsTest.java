@@ -32,6 +32,7 @@ class TimeAndThreadsTest {
                 "SidePool", "RepeatedWarnings", "ClientLog", "FinderThreads", "WaitingEndpoints", "LeftPort",
                 "Attempts", "BranchGuard", "CompleterStatus", "Completion", "UnpreparedBranches",
                 "UndecidedBranches", "OrphanedBranches", "BackstopManagedConnectionFactory", "PartialCommits",
+                "UncommittedSends",
                 // compared with the clock of a broker, a transaction manager, a data source or a file system
                 "MqQueueProbe", "JmsQueueProbe", "LadderRoute", "JmsMessages", "TransactionTrace", "CrashNotes",
                 "Lifetimes", "RollbackCause",

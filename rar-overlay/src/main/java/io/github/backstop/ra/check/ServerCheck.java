@@ -13,6 +13,7 @@ import io.github.backstop.port.check.Rule;
 import io.github.backstop.port.check.ServerFindings;
 import io.github.backstop.port.check.ServerReport;
 import io.github.backstop.ra.config.ConnectionSettings;
+import io.github.backstop.ra.sending.UncommittedSends;
 import io.github.backstop.ra.support.StateDirectory;
 import io.github.backstop.ra.xa.BranchCompleter;
 import io.github.backstop.ra.xa.FailedScans;
@@ -55,6 +56,7 @@ final class ServerCheck {
         Properties system = System.getProperties();
         sharedQueues();
         certificates();
+        found.addAll(UncommittedSends.SHARED.findings(Instant.now()));
         Product.server(system).ifPresent(server -> privateNames(server, system));
         RecoveryGaps.guardOff(ServerProperties.ofThisServer()).ifPresent(found::add);
         Optional<ServerSetup> setup = read(context);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.sending;
 
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -14,6 +15,16 @@ public final class DeliveryEnd {
 
     private final Set<Runnable> tasks = ConcurrentHashMap.newKeySet();
     private final Set<Supplier<Optional<Exception>>> checks = new HashSet<>();
+    private final List<Runnable> unlessFailed = new ArrayList<>();
+    private boolean sentInTransaction;
+    private boolean sentOutside;
+
+    /**
+     * Why a message must not commit.
+     *
+     * @param hasReplied whether the bean has sent another message that the delivery's rollback does not undo
+     */
+    public record Unfinished(Exception cause, boolean hasReplied) { }
 
     private DeliveryEnd() { }
 
@@ -47,19 +58,73 @@ public final class DeliveryEnd {
         }
     }
 
-    /** This thread's bean has returned or thrown. Returns why its message must not commit. */
-    public static Optional<Exception> beanReturned() {
+    /**
+     * This thread has sent a message that waits for no local commit.
+     *
+     * @param inTransaction whether it belongs to one of the server's transactions
+     */
+    public static void noteSend(boolean inTransaction) {
         DeliveryEnd end = CURRENT.get();
-        if (end == null || end.checks.isEmpty()) {
+        if (end != null) {
+            end.sentInTransaction |= inTransaction;
+            end.sentOutside |= !inTransaction;
+        }
+    }
+
+    /** Runs a task, except in a delivery whose bean fails by itself. That bean takes none of its work for done. */
+    static void unlessBeanFails(Runnable task) {
+        DeliveryEnd end = CURRENT.get();
+        if (end == null) {
+            task.run();
+        } else {
+            end.unlessFailed.add(task);
+        }
+    }
+
+    /**
+     * This thread's bean has returned or thrown. Returns why its message must not commit.
+     *
+     * @param failed     whether the bean has thrown, rejected its message or asked for a rollback
+     * @param transacted whether the delivery has a container transaction
+     */
+    public static Optional<Unfinished> beanReturned(boolean failed, boolean transacted) {
+        DeliveryEnd end = CURRENT.get();
+        if (end == null) {
             return Optional.empty();
         }
-        List<Exception> faults = end.checks.stream().flatMap(check -> check.get().stream()).toList();
-        end.checks.clear();
+        Optional<Exception> fault = end.runChecks();
+        if (failed) {
+            end.unlessFailed.clear();
+        }
+        end.runUnlessFailed();
+        boolean hasReplied = end.sentOutside || (end.sentInTransaction && !transacted);
+        end.sentInTransaction = false; // a batch goes on with its next message
+        end.sentOutside = false;
+        return fault.map(cause -> new Unfinished(cause, hasReplied));
+    }
+
+    /** As {@link #beanReturned(boolean, boolean)}, for a caller that does not know how the bean has ended. */
+    public static Optional<Exception> beanReturned() {
+        return beanReturned(false, false).map(Unfinished::cause);
+    }
+
+    private Optional<Exception> runChecks() {
+        if (checks.isEmpty()) {
+            return Optional.empty();
+        }
+        List<Exception> faults = checks.stream().flatMap(check -> check.get().stream()).toList();
+        checks.clear();
         return faults.stream().findFirst();
+    }
+
+    private void runUnlessFailed() {
+        unlessFailed.forEach(Runnable::run);
+        unlessFailed.clear();
     }
 
     public void reach() {
         CURRENT.set(null);
+        runUnlessFailed();
         tasks.forEach(Runnable::run);
         tasks.clear();
     }
