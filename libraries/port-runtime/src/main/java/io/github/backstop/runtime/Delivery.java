@@ -7,12 +7,14 @@ import io.github.backstop.port.failure.Fingerprint;
 import io.github.backstop.port.failure.Rejection;
 import io.github.backstop.port.state.PortIdentity;
 import io.github.backstop.port.verdict.DeliveryOutcome;
+import io.github.backstop.runtime.retry.BrokenBody;
 import io.github.backstop.runtime.retry.MessageKey;
 import io.github.backstop.runtime.retry.MessageStates;
 import io.github.backstop.runtime.retry.Outcome;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
 
 /**
  * One delivery that the gate has let in. Its two reports, {@link #started} (optional) and {@link #completed} (always),
@@ -43,6 +45,7 @@ public final class Delivery implements Admission {
     String rejectionRefused = ""; // why it may not
     volatile FailureCause diagnosis = FailureCause.NONE;
     volatile long expiration;
+    volatile boolean brokenBody; // it explains what the bean threw
     long startedAtMillis = NOT_STARTED;
     long startedAtNanos;
     boolean acknowledged;
@@ -163,6 +166,20 @@ public final class Delivery implements Admission {
     public boolean setUpRefused(String reason) {
         activation.settingFailed(reason);
         return !acknowledged;
+    }
+
+    /**
+     * Lets an ordered port look for the exception's cause in the message. Call it before {@link #completed}.
+     *
+     * @param thrown may be null
+     * @param body   asked only after an error of a parser
+     */
+    public void examine(Throwable thrown, Supplier<String> body) {
+        try {
+            brokenBody = activation.mode().isOrdered() && BrokenBody.explains(thrown, body);
+        } catch (OutOfMemoryError tooLarge) { // the delivery must still be completed
+            brokenBody = false;
+        }
     }
 
     /** Gives the cause of a rollback that was not an exception of the bean. Call it before {@link #completed}. */

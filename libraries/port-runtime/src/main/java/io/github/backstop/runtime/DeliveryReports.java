@@ -171,7 +171,9 @@ record DeliveryReports(ListenerPort port, GuardedState guarded, Judgement judgem
         guarded.deliveries.record.states().of(MessageKey.of(failure)).retry().filter(retry -> retry.tries() == 1)
                 .ifPresent(retry -> {
                     Instant movesAt = failure.at().plus(guarded.deliveries.record.mode().retryFor());
-                    LOG.write(PortMessage.MESSAGE_WAITS, notices.port(), failure.messageId(), movesAt,
+                    String sooner = retry.last().fault().brokenInARow() == 0 ? ""
+                            : ", or already at its third failure, as its body is not well-formed";
+                    LOG.write(PortMessage.MESSAGE_WAITS, notices.port(), failure.messageId(), movesAt, sooner,
                             failure.cause().line());
                     port.health().expiry.beginsToWait(failure.messageId(), delivery.expiration, movesAt);
                 });

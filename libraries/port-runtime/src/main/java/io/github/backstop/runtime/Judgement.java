@@ -13,8 +13,10 @@ import io.github.backstop.port.verdict.Blame;
 import io.github.backstop.port.verdict.DeliveryOutcome;
 import io.github.backstop.port.verdict.FailuresInARow;
 import io.github.backstop.port.verdict.Verdict;
+import io.github.backstop.runtime.retry.CauseClassifier;
 import io.github.backstop.runtime.retry.CrashNotes;
 import io.github.backstop.runtime.retry.FailureRecord;
+import io.github.backstop.runtime.retry.MessageFault;
 import io.github.backstop.runtime.retry.MessageKey;
 import io.github.backstop.runtime.retry.Outcome;
 import io.github.backstop.runtime.retry.Suspect;
@@ -72,6 +74,10 @@ record Judgement(GuardedState guarded, Consumer consumer, PortOutages outages, F
         if (record.mode().isTimed()) {
             suspect = suspect.in(Cause.of(failure.cause().shownFor(delivery.portName()).chain(),
                     delivery.beanClass(guarded.identity)));
+        }
+        if (record.mode().isTimed() && hint == Blame.MESSAGE) {
+            suspect = suspect.with(MessageFault.after(record.states().of(suspect.message()),
+                    CauseClassifier.poisonEntry(thrown, delivery.reported), delivery.brokenBody));
         }
         Outcome outcome = strategy.failed(new FailureStrategy.Failed(failure, suspect,
                 delivery.age(guarded.millis()), outages.pause().map(pause -> pause.suspect),

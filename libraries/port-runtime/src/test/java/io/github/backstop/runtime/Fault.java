@@ -1,8 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.runtime;
 
+import static org.assertj.core.api.Assertions.catchThrowable;
+
+import java.io.StringReader;
 import java.net.ConnectException;
 import java.time.Duration;
+import javax.xml.stream.XMLInputFactory;
+import javax.xml.stream.XMLStreamReader;
 
 /**
  * How a message of a {@link Traffic} fails. Timeouts and locks share a class, as they do behind a wrapping exception.
@@ -18,6 +23,12 @@ record Fault(int times, Duration takes, Throwable cause, boolean mends) {
     static final Throwable UNKNOWN = bare(new IllegalStateException());
     static final Throwable REFUSED = bare(new ConnectException());
 
+    /** In the words of the JDK's parser, whatever the locale. */
+    static final Throwable CUT_OFF = bare(catchThrowable(() -> {
+        XMLStreamReader reader = XMLInputFactory.newDefaultFactory().createXMLStreamReader(new StringReader("<a>"));
+        reader.nextTag();
+        reader.nextTag();
+    }));
     static final Fault NONE = new Fault(0, Duration.ZERO, UNKNOWN, false);
     static final Fault POISON = timeouts(ALWAYS);
     static final Fault BAD = new Fault(ALWAYS, QUICK, bare(new NumberFormatException()), false);

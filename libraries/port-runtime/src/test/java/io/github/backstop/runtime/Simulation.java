@@ -38,6 +38,7 @@ final class Simulation {
     private static final int MESSAGES_THAT_SHOW_AN_OUTAGE = 5;
     private static final Throwable KNOWN = new IllegalStateException(new SQLException("no connection", "08001"));
     private static final Throwable MALFORMED = new NumberFormatException("<html>Back in five minutes");
+    private static final Throwable CUT_OFF = io.github.backstop.runtime.Fault.CUT_OFF;
     private static final Throwable LISTED = new UnsupportedOperationException("listed in poisonExceptions");
     private static final List<Throwable> CAUSES = List.of(KNOWN, new IllegalStateException("no"),
             ModelConsumer.ROLLBACK_ONLY, MALFORMED);
@@ -131,6 +132,11 @@ final class Simulation {
             public Throwable end(String id) {
                 return ended(id, server);
             }
+
+            @Override
+            public String body(String id) {
+                return sent.get(id).poison == CUT_OFF ? "<order>" : "<order/>";
+            }
         };
         queues.forEach(queue ->
                 server.consumers.add(new ModelConsumer(queue, bean, time, server::latestPort, wrapped)));
@@ -175,7 +181,7 @@ final class Simulation {
 
     private boolean hasFailedLongEnough(String id) {
         Instant first = sent.get(id).firstFailure;
-        return first != null && !time.instant().isBefore(first.plus(RETRY_FOR));
+        return first != null && (sent.get(id).poison == CUT_OFF || !time.instant().isBefore(first.plus(RETRY_FOR)));
     }
 
     /** Plays the faults, heals them all, and requires the port to catch up. */
@@ -201,7 +207,8 @@ final class Simulation {
             case POISON -> {
                 // A port that can only take the next message needs an operator for these.
                 Throwable cause = random.nextInt(5) == 0 ? LISTED : CAUSES.get(wrapped ? 1 : random.nextInt(4));
-                send(wrapped || random.nextInt(4) > 0 ? 1 : 7).forEach(message -> message.poison = cause);
+                send(wrapped || random.nextInt(4) > 0 ? 1 : 7)
+                        .forEach(message -> message.poison = timed && cause == MALFORMED ? CUT_OFF : cause);
                 pass(random.nextInt(90), 5);
             }
             case TOTAL -> fail(cause(), false, () -> pass(random.nextInt(200), 3));

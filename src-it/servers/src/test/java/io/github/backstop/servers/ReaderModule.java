@@ -9,11 +9,11 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /**
- * An EJB module whose descriptor declares {@link ReaderBean} several times.
+ * An EJB module whose descriptor declares one class several times, usually {@link ReaderBean}.
  *
  * @param beans activation properties, as name=value with spaces between them, by ejb-name
  */
-record ReaderModule(String name, Map<String, String> beans) {
+record ReaderModule(String name, Map<String, String> beans, Class<?> type) {
     private static final String PROPERTY = """
             <activation-config-property>
               <activation-config-property-name>%s</activation-config-property-name>
@@ -31,10 +31,14 @@ record ReaderModule(String name, Map<String, String> beans) {
               <mdb-resource-adapter><resource-adapter-mid>backstop</resource-adapter-mid></mdb-resource-adapter>
             </ejb>""";
 
+    ReaderModule(String name, Map<String, String> beans) {
+        this(name, beans, ReaderBean.class);
+    }
+
     Path write(Site site, Class<?>... otherClasses) throws IOException {
-        String declarations = eachBean(bean -> BEAN.formatted(bean, ReaderBean.class.getName(),
+        String declarations = eachBean(bean -> BEAN.formatted(bean, type.getName(),
                 ProbeResource.format(beans.get(bean), PROPERTY, "")));
-        return new Archive().classes("", ReaderBean.class).classes("", otherClasses)
+        return new Archive().classes("", type).classes("", otherClasses)
                 .text("META-INF/ejb-jar.xml", "<ejb-jar xmlns='https://jakarta.ee/xml/ns/jakartaee' version='4.0'>"
                         + "<enterprise-beans>" + declarations + "</enterprise-beans></ejb-jar>")
                 .text("META-INF/glassfish-ejb-jar.xml", "<glassfish-ejb-jar><enterprise-beans>"
@@ -48,6 +52,6 @@ record ReaderModule(String name, Map<String, String> beans) {
 
     /** Returns the name that Payara and WildFly give the port of a class with one bean. */
     String portOfClass() {
-        return name + "/" + ReaderBean.class.getName();
+        return name + "/" + type.getName();
     }
 }

@@ -68,7 +68,7 @@ record Summary(Situation situation, List<Round> rounds) {
             case COUNTED, COUNTED_WITH_OUTAGES -> "; the port goes on.";
             case FLOW -> "; other messages pass it meanwhile.";
             case ORDERED -> (situation.mode().triesOtherMessages() ? ", unless the next one fails too" : "")
-                    + "; the messages behind it wait until then.";
+                    + "; the messages behind it wait until then. Broken XML or JSON is moved at its third failure.";
         };
     }
 

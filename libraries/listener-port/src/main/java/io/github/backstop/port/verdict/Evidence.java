@@ -14,7 +14,7 @@ import java.time.Duration;
  * @param suspects         how many messages have failed since the last success, except those that fail alone
  * @param fresh            how many of those have failed in their very first delivery
  * @param failingFor       the time since the first of the suspects failed
- * @param moved            how many messages have exceeded {@code retryFor} since the last success
+ * @param moved            how many have been moved since the last success, for their time or a broken body
  * @param othersRunning    other deliveries are in progress, so more evidence will come soon
  */
 public record Evidence(boolean paused, boolean overruled, boolean failsAlone, boolean succeededSince,

@@ -28,10 +28,16 @@ public record CauseClassifier(Set<String> outageExceptions, Set<String> poisonEx
     private static final Pattern CLASS_NAME = Pattern.compile("[\\w$]+(?:\\.[\\w$]+)+");
 
     /** One exception of a chain, with the names of its class and superclasses. */
-    private record Link(List<String> classes, String message, String sqlState, int vendorCode) {
+    record Link(List<String> classes, String message, String sqlState, int vendorCode) {
         boolean isOneOf(Set<String> names) {
             return classes.stream().anyMatch(names::contains) || names.contains("state:" + sqlState)
                     || names.contains("code:" + vendorCode);
+        }
+
+        /** Not simply the first class, which in the interceptor's report can be a wrapper of any failure. */
+        String faultyClass() {
+            return classes.stream().filter(name -> KnownCauses.isMessageFault(List.of(name), "")).findFirst()
+                    .orElseThrow();
         }
     }
 
@@ -49,12 +55,7 @@ public record CauseClassifier(Set<String> outageExceptions, Set<String> poisonEx
      * @param reported by the interceptor, which sees exceptions that the container keeps to itself
      */
     public Blame classify(Throwable thrown, FailureCause reported) {
-        List<Link> chain = new ArrayList<>(links(thrown));
-        if (reported.isKnown() && chain.stream().noneMatch(link -> link.isOneOf(Set.of(reported.exceptionClass())))) {
-            List<String> classes = new ArrayList<>(List.of(reported.exceptionClass()));
-            CLASS_NAME.matcher(reported.message()).results().forEach(cause -> classes.add(cause.group()));
-            chain.add(new Link(classes, reported.message(), "", 0));
-        }
+        List<Link> chain = links(thrown, reported);
         if (chain.stream().anyMatch(link -> link.isOneOf(poisonExceptions))) {
             return Blame.POISON;
         } else if (chain.stream().anyMatch(link -> link.isOneOf(outageExceptions)
@@ -66,7 +67,36 @@ public record CauseClassifier(Set<String> outageExceptions, Set<String> poisonEx
                 ? Blame.MESSAGE : Blame.UNKNOWN;
     }
 
-    private static List<Link> links(Throwable thrown) {
+    /**
+     * Returns the entry of {@code poisonExceptions} for a failure that is probably the message's fault, or an
+     * empty string. That is an SQL state if there is one, because a driver may have one class for all its errors.
+     */
+    public static String poisonEntry(Throwable thrown, FailureCause reported) {
+        List<Link> chain = links(thrown, reported);
+        if (thrown instanceof UnthrownFailure unthrown) {
+            chain.addAll(0, links(unthrown.noted()));
+        }
+        chain.removeIf(link -> !KnownCauses.isMessageFault(link.classes(), link.sqlState()));
+        Collections.reverse(chain);
+        for (Link link : chain) {
+            if (KnownCauses.isMessageFault(List.of(), link.sqlState())) {
+                return "state:" + link.sqlState();
+            }
+        }
+        return chain.isEmpty() ? "" : chain.get(0).faultyClass();
+    }
+
+    private static List<Link> links(Throwable thrown, FailureCause reported) {
+        List<Link> chain = links(thrown);
+        if (reported.isKnown() && chain.stream().noneMatch(link -> link.isOneOf(Set.of(reported.exceptionClass())))) {
+            List<String> classes = new ArrayList<>(List.of(reported.exceptionClass()));
+            CLASS_NAME.matcher(reported.message()).results().forEach(cause -> classes.add(cause.group()));
+            chain.add(new Link(classes, reported.message(), "", 0));
+        }
+        return chain;
+    }
+
+    static List<Link> links(Throwable thrown) {
         Set<Throwable> seen = Collections.newSetFromMap(new IdentityHashMap<>());
         Deque<Throwable> open = new ArrayDeque<>(Stream.ofNullable(thrown).toList());
         List<Link> links = new ArrayList<>();

@@ -108,7 +108,7 @@ public final class RecentOutcomes {
         }
     }
 
-    /** A message has exceeded {@code retryFor}. */
+    /** A message is moved, as it has exceeded {@code retryFor} or has a broken body. */
     public void overdue() {
         moved++;
     }

@@ -15,10 +15,10 @@ import java.time.Instant;
  * @param group         the cause under which operators see it while it waits for a retry
  */
 public record Suspect(MessageKey message, Blame hint, String exceptionClass, int providerCount, long serial,
-        Instant at, Cause group) {
+        Instant at, Cause group, MessageFault fault) {
 
     public Suspect(MessageKey message, Blame hint, String exceptionClass, int providerCount, long serial, Instant at) {
-        this(message, hint, exceptionClass, providerCount, serial, at, Cause.UNKNOWN);
+        this(message, hint, exceptionClass, providerCount, serial, at, Cause.UNKNOWN, MessageFault.NONE);
     }
 
     public static Suspect of(FailedDelivery failure, Blame hint, int providerCount, long serial) {
@@ -27,7 +27,11 @@ public record Suspect(MessageKey message, Blame hint, String exceptionClass, int
     }
 
     public Suspect in(Cause other) {
-        return new Suspect(message, hint, exceptionClass, providerCount, serial, at, other);
+        return new Suspect(message, hint, exceptionClass, providerCount, serial, at, other, fault);
+    }
+
+    public Suspect with(MessageFault other) {
+        return new Suspect(message, hint, exceptionClass, providerCount, serial, at, group, other);
     }
 
     /** Returns whether its exception is one of an outage. */

@@ -17,6 +17,10 @@ public final class UnthrownFailure extends Exception {
         this.note = note;
     }
 
+    Throwable noted() {
+        return note.failure();
+    }
+
     /**
      * Only a refusal is judged by its exception. That of a lost connection would look like an outage, and a failure
      * to connect must not match {@code poisonExceptions}.

@@ -143,8 +143,8 @@ public abstract sealed class FailureStrategy permits Counted, PausingStrategy {
         Suspect suspect = failed.suspect();
         Verdict verdict = failure.rejection().<Verdict>map(rejection -> new Verdict.Move(1, rejection.queue()))
                 .orElseGet(() -> policy.afterFailure(new PoisonPolicy.Failure(failure.deliveryCount(), suspect.hint(),
-                        mode.triesOtherMessages() && states.of(suspect.message()).own(), failedFor),
-                        evidence));
+                        mode.triesOtherMessages() && states.of(suspect.message()).own(), failedFor,
+                        suspect.fault().brokenInARow()), evidence));
         // A wrapped adapter has recorded a rejection before the rollback, and may have moved the message since.
         if (verdict instanceof Verdict.Move move && (canFetch() || failure.rejection().isEmpty())) {
             record.scheduleMove(failure.key(), canFetch() ? suspect.providerCount() : ownNumber, move);

@@ -47,6 +47,10 @@ public final class ModelConsumer implements Delegate {
 
         /** Returns what the bean throws; null if the message is processed. */
         Throwable end(String id);
+
+        default String body(String id) {
+            return "";
+        }
     }
 
     /** For so long a session may go on receiving new messages by itself. */
@@ -375,6 +379,7 @@ public final class ModelConsumer implements Delegate {
         if (browser != null && ended.life() == life) {
             browser.backouts++;
         }
+        ended.delivery().examine(thrown, () -> bean.body(message.name));
         if (ended.delivery().completed(DeliveryOutcome.ROLLED_BACK, thrown == ROLLBACK_ONLY ? null : thrown).isPresent()
                 && !wrapped) {
             new PutBackWorker(ended.life().failures().putBacks(), queue).close();

@@ -33,6 +33,7 @@ public final class SimulatedQueue {
     public final List<String> takenElsewhere;
     /** How long the next delivery of a message takes. */
     public final Map<String, Duration> slow = new HashMap<>();
+    public final Map<String, String> bodies = new HashMap<>();
 
     private final QueuedWork work = new QueuedWork();
     private final PortSettings settings;
@@ -67,6 +68,11 @@ public final class SimulatedQueue {
                     processed.add(id);
                 }
                 return thrown;
+            }
+
+            @Override
+            public String body(String id) {
+                return bodies.getOrDefault(id, "");
             }
         }, time, this::port, wrapped);
         restartServer();
