@@ -94,7 +94,7 @@ record DeliveryReports(ListenerPort port, GuardedState guarded, Judgement judgem
             release(delivery, before);
         }
         port.health().reportHung(delivery);
-        failure.ifPresent(failed -> logRetry(failed, delivery));
+        failure.ifPresent(failed -> goOnAfter(failed, delivery));
     }
 
     Optional<FailedDelivery> completed(Delivery delivery, DeliveryOutcome outcome, Throwable thrown) {
@@ -128,7 +128,7 @@ record DeliveryReports(ListenerPort port, GuardedState guarded, Judgement judgem
                     EventText.cause(guarded.deliveries.shown(cause, delivery)));
         }
         if (failure.isPresent()) { // a lambda would be allocated for every delivery
-            logRetry(failure.get(), delivery);
+            goOnAfter(failure.get(), delivery);
         }
         return failure;
     }
@@ -167,10 +167,19 @@ record DeliveryReports(ListenerPort port, GuardedState guarded, Judgement judgem
                 delivery.beanClass(port.identity()), failure, delivery.traceParent(), delivery.thread()));
     }
 
+    private void goOnAfter(FailedDelivery failure, Delivery delivery) {
+        FailureRecord record = guarded.deliveries.record;
+        if (record.mode().isOrdered()) {
+            record.states().of(MessageKey.of(failure)).retry().ifPresent(record.waits()::save);
+        }
+        logRetry(failure, delivery);
+    }
+
     private void logRetry(FailedDelivery failure, Delivery delivery) {
         guarded.deliveries.record.states().of(MessageKey.of(failure)).retry().filter(retry -> retry.tries() == 1)
                 .ifPresent(retry -> {
-                    Instant movesAt = failure.at().plus(guarded.deliveries.record.mode().retryFor());
+                    Instant movesAt = failure.at().plus(guarded.deliveries.record.mode().retryFor())
+                            .minus(retry.failedFor());
                     String sooner = retry.last().fault().brokenInARow() == 0 ? ""
                             : ", or already at its third failure, as its body is not well-formed";
                     LOG.write(PortMessage.MESSAGE_WAITS, notices.port(), failure.messageId(), movesAt, sooner,

@@ -7,7 +7,13 @@ import io.github.backstop.port.config.PortSettings;
 import io.github.backstop.port.failure.CauseLine;
 import io.github.backstop.port.failure.CommitFailure;
 import io.github.backstop.port.failure.FailureCause;
+import io.github.backstop.port.message.MessagePlace;
+import io.github.backstop.port.message.QueueDepth;
+import io.github.backstop.port.message.QueueSample;
+import io.github.backstop.port.message.WatchedQueues;
 import io.github.backstop.port.state.PortState;
+import io.github.backstop.runtime.retry.SavedWaits;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -22,35 +28,68 @@ public final class FailureFindings {
             "jakarta.ejb.TransactionRolledbackLocalException", "org.springframework.core.NestedRuntimeException",
             "org.springframework.jms.JmsException",
             "org.springframework.jms.listener.adapter.ListenerExecutionFailedException");
+    private static final String NOTHING = "it has committed nothing, and ";
+    private static final String REMEDY = "remove that cause, and check again once a good message has been processed";
+    private static final Duration POLL_WAIT = Duration.ofSeconds(5);
 
     private FailureFindings() { }
 
     /** A single message that fails in the bean or at its JPA flush may be poison, and the set-up sound. */
     public static Optional<Finding> ofDeliveries(String subject, ListenerPort port) {
         PortSnapshot now = port.snapshot();
-        if (now.committed() > 0 || now.lastFailure().isEmpty()) {
+        if (now.committed() > 0) {
             return Optional.empty();
+        } else if (now.lastFailure().isEmpty()) {
+            return isRepeatingFailure(port) ? ofQueueBehind(subject, port) : Optional.empty();
         }
         FailureCause cause = now.lastFailure().get().cause();
         return Optional.of(ofFailure(subject, port, now, cause).because(CauseLine.of(cause.line())));
     }
 
     private static Finding ofFailure(String subject, ListenerPort port, PortSnapshot now, FailureCause cause) {
-        String nothing = "it has committed nothing, and ";
-        String remedy = "remove that cause, and check again once a good message has been processed";
         if (CommitFailure.PREPARE_REFUSED.is(cause)) {
-            return Rule.NOTHING_COMMITS.of(subject, nothing + "its commits fail",
-                    remedy + "; PostgreSQL needs max_prepared_transactions above 0");
+            return Rule.NOTHING_COMMITS.of(subject, NOTHING + "its commits fail",
+                    REMEDY + "; PostgreSQL needs max_prepared_transactions above 0");
         } else if (isPastOutage(port, now)) {
-            return Rule.MESSAGES_FAIL.of(subject, nothing + "has resumed after an outage",
+            return Rule.MESSAGES_FAIL.of(subject, NOTHING + "has resumed after an outage",
                     "check again once this server has processed a good message");
         } else if (port.counts().haveSeveralMessagesFailed()) {
-            return Rule.NOTHING_COMMITS.of(subject, nothing + "several messages have failed", remedy);
+            return Rule.NOTHING_COMMITS.of(subject, NOTHING + "several messages have failed", REMEDY);
         } else if (port.outages().count() > 0) {
-            return Rule.NOTHING_COMMITS.of(subject, nothing + "has paused for an outage", remedy);
+            return Rule.NOTHING_COMMITS.of(subject, NOTHING + "has paused for an outage", REMEDY);
         }
-        return Rule.MESSAGES_FAIL.of(subject, nothing + "one message has failed",
-                "if that message is good, " + remedy);
+        Optional<Finding> blocked = port.waiting().count() > 0 ? ofQueueBehind(subject, port) : Optional.empty();
+        return blocked.orElseGet(() -> Rule.MESSAGES_FAIL.of(subject, NOTHING + "one message has failed",
+                "if that message is good, " + REMEDY));
+    }
+
+    /** Returns whether the bean has the message at which the port waited before its restart. */
+    private static boolean isRepeatingFailure(ListenerPort port) {
+        SavedWaits waits = port.outages().record().waits();
+        return port.guarded.read(() -> port.guarded.deliveries.running().anyMatch(one -> waits.hasId(one.messageId)));
+    }
+
+    /**
+     * An ordered port has no second failure to show. That its message failed before this start is no excuse, because
+     * the port cannot tell a restart from a new release.
+     */
+    private static Optional<Finding> ofQueueBehind(String subject, ListenerPort port) {
+        if (!port.outages().mode().isOrdered()) {
+            return Optional.empty();
+        }
+        List<Long> depths = port.messages().watchedQueues().map(FailureFindings::inputDepths).orElse(List.of());
+        if (!depths.isEmpty() && depths.stream().mapToLong(Long::longValue).sum() <= 1) {
+            return Optional.empty();
+        }
+        return Optional.of(Rule.NOTHING_COMMITS.of(subject, NOTHING + "messages " + (depths.isEmpty() ? "may " : "")
+                + "wait behind its first, which has failed", REMEDY + "; move the first message only if it can never "
+                + "succeed"));
+    }
+
+    private static List<Long> inputDepths(WatchedQueues queues) {
+        queues.refresh(Duration.ZERO, POLL_WAIT);
+        return queues.samples().stream().map(QueueSample::depth).filter(queue -> queue.place() == MessagePlace.INPUT)
+                .map(QueueDepth::depth).toList();
     }
 
     /** The messages that failed have left the queue without a move, as when another server has processed them. */

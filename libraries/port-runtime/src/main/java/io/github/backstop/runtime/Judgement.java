@@ -139,6 +139,8 @@ record Judgement(GuardedState guarded, Consumer consumer, PortOutages outages, F
         }
         if (known) {
             strategy.forget(delivery.key());
+        } else if (delivery.providerCount > 1) {
+            record.waits().forget(delivery.key());
         }
         boolean inRun = outages.recent.isInRun();
         outages.recent.succeeded(delivery.serial);

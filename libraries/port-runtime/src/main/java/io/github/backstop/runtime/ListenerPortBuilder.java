@@ -16,6 +16,7 @@ import io.github.backstop.runtime.cluster.ClusterMember;
 import io.github.backstop.runtime.retention.StateMemory;
 import io.github.backstop.runtime.retry.CrashNotes;
 import io.github.backstop.runtime.retry.FailureRecord;
+import io.github.backstop.runtime.retry.SavedWaits;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.ArrayList;
@@ -116,7 +117,8 @@ public final class ListenerPortBuilder {
 
     /**
      * Gives the port a directory of its own that survives a crash. With {@code retryFor} it notes there which message
-     * may be killing the JVM. Without one, which is the default, such a message is delivered for ever.
+     * may be killing the JVM, and how long it has waited to keep the order. Without one, which is the default, such a
+     * message is delivered for ever, and a restart begins the wait again.
      */
     public ListenerPortBuilder crashNotes(Path directory) {
         crashNotes = Optional.of(directory);
@@ -125,12 +127,13 @@ public final class ListenerPortBuilder {
 
     FailureRecord record(Runnable putBackOwed) {
         AtomicBoolean warned = new AtomicBoolean();
-        CrashNotes notes = new CrashNotes(crashNotes, crashTurn, millis, (file, cause) -> {
+        CrashNotes.Trouble trouble = (file, cause) -> {
             if (!warned.getAndSet(true)) {
                 new PortLog().write(PortMessage.CRASH_NOTE_FAILED, identity.name(), file, cause);
             }
-        });
-        return new FailureRecord(millis, clock, putBackOwed, notes);
+        };
+        return new FailureRecord(millis, clock, putBackOwed, new CrashNotes(crashNotes, crashTurn, millis, trouble),
+                new SavedWaits(crashNotes, trouble));
     }
 
     /**

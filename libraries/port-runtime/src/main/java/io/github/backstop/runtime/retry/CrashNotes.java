@@ -3,16 +3,9 @@ package io.github.backstop.runtime.retry;
 
 import io.github.backstop.port.failure.Fingerprint;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.Collections;
-import java.util.HexFormat;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -38,10 +31,7 @@ public final class CrashNotes {
     private static final String SUFFIX = ".delivery";
     /** After this time, a delivery that hangs no longer holds up the other suspects. */
     private static final Duration LONGEST_TURN = Duration.ofMinutes(5);
-    /** Older notes are deleted, because another server will have dealt with their messages. */
-    private static final Duration KEPT = Duration.ofDays(7);
     private static final int MAX_PUT_BACK = 1000;
-    private static final int LARGEST_FILE = 4096;
 
     /** What is to happen to a message that is about to reach the bean. */
     public enum Decision { DELIVER, WAIT, MOVE }
@@ -54,48 +44,28 @@ public final class CrashNotes {
     /** @param stopped whether its application has begun to stop */
     private record Running(MessageKey message, long turnEnds, Thread thread, boolean stopped) { }
 
-    private final Optional<Path> directory;
+    private final NoteFiles files;
     private final AtomicLong turn;
     private final LongSupplier millis;
-    private final Trouble trouble;
     private final Map<MessageKey, Integer> crashes = new ConcurrentHashMap<>();
     private final Set<String> suspectIds = Collections.synchronizedSet(new LinkedHashSet<>());
     private final Map<Object, Running> running = new ConcurrentHashMap<>();
 
     /** @param turn a lease that the ports of a JVM share: the time at which it expires, or Long.MIN_VALUE if free */
     public CrashNotes(Optional<Path> directory, AtomicLong turn, LongSupplier millis, Trouble trouble) {
-        this.directory = directory;
         this.turn = turn;
         this.millis = millis;
-        this.trouble = trouble;
-        directory.ifPresent(this::load);
+        files = new NoteFiles(directory, SUFFIX, trouble);
+        files.load(this::read);
     }
 
-    private void load(Path from) {
-        try (Stream<Path> files = Files.list(from)) {
-            files.filter(file -> file.toString().endsWith(SUFFIX)).forEach(this::read);
-        } catch (NoSuchFileException neverWritten) {
-            // the usual case
-        } catch (IOException e) {
-            trouble.with(from, e);
+    private boolean read(List<String> lines) {
+        if (lines.size() < 4 || !lines.get(1).matches("\\d{1,9}")) {
+            return false;
         }
-    }
-
-    private void read(Path file) {
-        try {
-            List<String> lines = Files.size(file) > LARGEST_FILE ? List.of()
-                    : Files.readAllLines(file, StandardCharsets.ISO_8859_1);
-            boolean old = Files.getLastModifiedTime(file).toInstant().plus(KEPT).isBefore(Instant.now());
-            // A power failure can cut a file short. Its message then gets more tries, which is the safe side.
-            if (old || lines.size() < 4 || !lines.get(0).equals("1") || !lines.get(1).matches("\\d{1,9}")) {
-                Files.delete(file);
-                return;
-            }
-            crashes.put(new MessageKey(lines.get(2), new Fingerprint(lines.get(3))), Integer.valueOf(lines.get(1)));
-            suspectIds.add(lines.get(2));
-        } catch (IOException e) {
-            trouble.with(file, e);
-        }
+        crashes.put(new MessageKey(lines.get(2), new Fingerprint(lines.get(3))), Integer.valueOf(lines.get(1)));
+        suspectIds.add(lines.get(2));
+        return true;
     }
 
     /** Remembers that a crash may have backed this message out, before a put-back resets its backout count. */
@@ -124,19 +94,8 @@ public final class CrashNotes {
         }
         running.put(delivery, new Running(message, before > 0 ? turnEnds : Long.MIN_VALUE, Thread.currentThread(),
                 false));
-        directory.ifPresent(in -> write(in, message, before + 1));
+        files.write(message, String.valueOf(before + 1));
         return Decision.DELIVER;
-    }
-
-    private void write(Path in, MessageKey message, int count) {
-        try {
-            // Not forced to disk: the operating system outlives the JVM.
-            Files.createDirectories(in);
-            Files.write(file(in, message), List.of("1", String.valueOf(count), message.id(),
-                    message.fingerprint().text()), StandardCharsets.ISO_8859_1);
-        } catch (IOException e) {
-            trouble.with(in, e);
-        }
     }
 
     /** The JVM has survived the delivery. */
@@ -169,7 +128,7 @@ public final class CrashNotes {
         if (before == 0) {
             forget(message);
         } else {
-            directory.ifPresent(in -> write(in, message, before));
+            files.write(message, String.valueOf(before));
         }
     }
 
@@ -190,21 +149,6 @@ public final class CrashNotes {
         if (crashes.keySet().stream().noneMatch(other -> other.id().equals(message.id()))) {
             suspectIds.remove(message.id());
         }
-        try {
-            if (directory.isPresent()) {
-                Files.deleteIfExists(file(directory.get(), message));
-            }
-        } catch (IOException e) {
-            trouble.with(directory.get(), e);
-        }
-    }
-
-    private static Path file(Path in, MessageKey message) {
-        try {
-            return in.resolve(HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256")
-                    .digest(message.text().getBytes(StandardCharsets.UTF_8)), 0, 16) + SUFFIX);
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JVM has SHA-256", e);
-        }
+        files.delete(message);
     }
 }

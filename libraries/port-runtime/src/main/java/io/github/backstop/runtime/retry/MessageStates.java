@@ -27,7 +27,7 @@ import java.util.stream.Stream;
 /**
  * What a port knows of each message that has failed and has not left its queue: counts, clock and a move that is still
  * to be made. Only {@link #end} removes entries. A full table drops the message that failed least recently. A restart
- * starts the clocks again, which can only lengthen a wait. Thread safe.
+ * starts the clocks again, apart from the {@link SavedWaits}. That can only lengthen a wait. Thread safe.
  */
 public final class MessageStates {
 

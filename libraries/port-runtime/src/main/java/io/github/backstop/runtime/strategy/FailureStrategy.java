@@ -117,6 +117,7 @@ public abstract sealed class FailureStrategy permits Counted, PausingStrategy {
     /** The message has been processed, or an operator has removed it. It must not be fetched back either. */
     public final void forget(MessageKey message) {
         states.end(message.text());
+        record.waits().forget(message);
         record.putBacks().cancel(message);
         recent.drop(message);
     }

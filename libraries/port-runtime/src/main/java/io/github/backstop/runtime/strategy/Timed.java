@@ -47,6 +47,9 @@ abstract sealed class Timed extends PausingStrategy permits FlowStrategy, Ordere
         Suspect suspect = failed.suspect();
         Evidence evidence = weigh(failed, failed.pausedBy().isPresent());
         Blame blame = policy.blame(suspect.hint(), evidence);
+        if (mode.isOrdered()) { // only now, since no success is known to lie between this failure and the last
+            record.resumeClock(suspect);
+        }
         Duration failedFor = blame == Blame.POISON ? Duration.ZERO
                 : states.failed(suspect, failed.failure().cause().line(), failed.tookMillis(), countsTime(blame))
                         .failedFor();

@@ -34,7 +34,8 @@ final class Examples {
 
     /** Of a port whose messages wait alone for five minutes. */
     static FailureRecord timedRecord(LongSupplier millis) {
-        FailureRecord record = new FailureRecord(millis, () -> NOON, () -> { }, new FailureRecord().crashes());
+        FailureRecord record = new FailureRecord(millis, () -> NOON, () -> { }, new FailureRecord().crashes(),
+                new FailureRecord().waits());
         record.judgeBy(timing(0));
         return record;
     }

@@ -26,7 +26,8 @@ class FailureRecordTest {
     private long now;
     private int debts;
     private final FailureRecord record = new FailureRecord(() -> now, () -> Examples.NOON, () -> debts++,
-            new CrashNotes(Optional.empty(), new AtomicLong(), () -> now, (file, cause) -> { }));
+            new CrashNotes(Optional.empty(), new AtomicLong(), () -> now, (file, cause) -> { }),
+            new FailureRecord().waits());
 
     private void failed(String id, int delivery) {
         record.failed(new FailedDelivery(id, delivery, FailureCause.NONE, NOON.plusSeconds(delivery)));

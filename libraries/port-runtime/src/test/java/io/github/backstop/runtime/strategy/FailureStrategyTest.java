@@ -48,7 +48,7 @@ class FailureStrategyTest {
 
     private final VirtualTime time = new VirtualTime();
     private final FailureRecord record = new FailureRecord(time::millis, time, () -> { },
-            new FailureRecord().crashes());
+            new FailureRecord().crashes(), new FailureRecord().waits());
     private final RecentOutcomes recent = new RecentOutcomes(record.states());
     private FailureStrategy strategy;
 

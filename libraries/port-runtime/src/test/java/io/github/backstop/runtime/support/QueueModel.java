@@ -10,6 +10,7 @@ import io.github.backstop.port.message.MessageRefusedException;
 import io.github.backstop.port.message.MessageVerb;
 import io.github.backstop.port.message.QueuedMessage;
 import io.github.backstop.port.message.QueuedMessages;
+import io.github.backstop.port.message.WatchedQueues;
 import io.github.backstop.runtime.retry.Choice;
 import io.github.backstop.runtime.retry.MessageKey;
 import io.github.backstop.runtime.retry.PutBackWorker;
@@ -81,6 +82,7 @@ public final class QueueModel implements PutBackWorker.Connection, PutBackWorker
 
     /** What each browse takes. Unless that is zero, sessions also go on receiving by themselves, as in the adapter. */
     public Duration roundTrip = Duration.ZERO;
+    public boolean depthIsKnown = true;
     /** Runs between the browse and the get of a put-back. */
     public Runnable duringPutBack = () -> { };
 
@@ -185,6 +187,11 @@ public final class QueueModel implements PutBackWorker.Connection, PutBackWorker
     @Override
     public Optional<MessageContent> read(MessagePlace place, String name, int longestBody) {
         return NONE.read(place, name, longestBody);
+    }
+
+    @Override
+    public Optional<WatchedQueues> watchedQueues() {
+        return Optional.of(new WatchedDepth(messages::size)).filter(any -> depthIsKnown).map(WatchedQueues.class::cast);
     }
 
     public List<String> waiting() {

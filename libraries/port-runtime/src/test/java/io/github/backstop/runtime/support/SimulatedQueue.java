@@ -7,12 +7,15 @@ import io.github.backstop.common.property.SettingSource;
 import io.github.backstop.port.config.PortSettings;
 import io.github.backstop.port.state.PortIdentity;
 import io.github.backstop.runtime.ListenerPort;
+import io.github.backstop.runtime.ListenerPortBuilder;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 
@@ -35,6 +38,8 @@ public final class SimulatedQueue {
     public final Map<String, Duration> slow = new HashMap<>();
     public final Map<String, String> bodies = new HashMap<>();
 
+    /** Where the ports of later restarts keep their files. */
+    public Optional<Path> directory = Optional.empty();
     private final QueuedWork work = new QueuedWork();
     private final PortSettings settings;
     private final ModelConsumer consumer;
@@ -85,8 +90,10 @@ public final class SimulatedQueue {
             work.runAll();
             consumer.crash();
         }
-        port = ListenerPort.builder(new PortIdentity("simulated", "shop", "ORDERS"), consumer).settings(() -> settings)
-                .work(work).scheduler(time).clock(time).messages(model).build();
+        ListenerPortBuilder builder = ListenerPort.builder(new PortIdentity("simulated", "shop", "ORDERS"), consumer)
+                .settings(() -> settings).work(work).scheduler(time).clock(time).messages(model);
+        directory.ifPresent(builder::crashNotes);
+        port = builder.build();
         port.open();
         work.runAll();
     }
