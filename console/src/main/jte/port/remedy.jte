@@ -5,6 +5,7 @@
 @import io.github.backstop.fleet.member.Diagnosis
 @import io.github.backstop.fleet.member.KnownPort
 @import io.github.backstop.fleet.ports.PortView
+@import io.github.backstop.port.status.Condition
 @param Visit visit
 @param PortRow row
 @param boolean withActions = true
@@ -15,6 +16,16 @@
   @if(row.isHandled())<p>@template.part.sentence(Diagnosis.sentence(row.handled()))</p>@endif
   @template.part.advice(diagnosis)
   @if(row.isExplained() && port.isPaused())@template.port.pause(visit, port)@endif
+  @if(row.isExplained() && port.condition() == Condition.RETRYING && port.details().suspect().isKnown())
+    !{String suspect = port.details().suspect().id();}
+    <p class="buttons" data-key="suspect ${suspect}">
+      <span>Read message @template.port.retryingLink(row.fleet(), suspect)</span>
+      @if(visit.operator())
+        <button data-action="move" data-message="${suspect}" data-place="INPUT" data-retrying="yes"
+                title="To the backout queue, or else to the dead-letter queue">Move</button>
+      @endif
+    </p>
+  @endif
   @if(row.isBlocked())
     @template.port.failure(row)
     @if(row.signals().backout().isEmpty() && row.signals().deadLetter().isPresent())

@@ -100,13 +100,17 @@ class CheckTest extends Incident {
 
     @Test
     @Tag("console")
-    void anOrderedPortThatWaitsAtItsFirstMessagePasses() throws Exception {
+    void anOrderedPortThatWaitsAtItsFirstMessagePassesUntilOthersWaitBehindIt() throws Exception {
         ListenerPortMXBean port = productionPort();
         sender.put("ORDERS", Sender.text("hopeless"));
         await().until(() -> port.getRolledBack() > 1);
 
         await().untilAsserted(() -> assertThat(check().text())
                 .contains("NOTE RETRYING", "its condition is Retrying", "Passed:"));
+
+        sender.put("ORDERS", Sender.text("good"));
+        await().untilAsserted(() -> assertThat(check().text())
+                .contains("WARNING NOTHING_COMMITS", "messages wait behind its first", "Failed:"));
     }
 
     @Test

@@ -169,6 +169,22 @@ class WaitingMessagesTest extends Incident {
     }
 
     @Test
+    void aMessageThatIsProbablyBadIsShownWithMoveAndTheValueThatWouldMoveIt() throws Exception {
+        failure = body -> new NumberFormatException("For input string: 12,5");
+        String id = waiting(true, 1, "hopeless 1", "order 2").get(0);
+
+        await().untilAsserted(() -> assertThat(List.of(console.page(PORT), console.overview(),
+                console.send("GET /ports/" + PORT))).allSatisfy(text -> assertThat(text)
+                .contains("the cause is probably the message", id, "poisonExceptions=java.lang.NumberFormatException")
+                .doesNotContain("by hand")));
+        assertThat(console.overview()).contains("Read message <", "data-action=\"move\" data-message=\"" + id);
+
+        fixed = true;
+        assertThat(console.send("POST /ports/" + PORT + "/messages/" + id + "/move?place=INPUT")).startsWith("200");
+        await().until(() -> processed.contains("order 2"));
+    }
+
+    @Test
     void masksAndTheViewersLimitCoverTheCauseAndAViewerGetsNoButtons() throws Exception {
         rules.set("mask card-numbers");
         failure = body -> new IllegalStateException("declined 4111111111111111");

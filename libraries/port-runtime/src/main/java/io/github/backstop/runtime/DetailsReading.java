@@ -18,6 +18,7 @@ import io.github.backstop.port.status.Limits;
 import io.github.backstop.port.status.ReasonTexts.Caller;
 import io.github.backstop.port.status.StatusDetails;
 import io.github.backstop.port.status.StatusDetails.Trait;
+import io.github.backstop.port.status.SuspectMessage;
 import io.github.backstop.port.verdict.PortMode;
 import io.github.backstop.port.verdict.RequeueRule;
 import io.github.backstop.runtime.retry.MessageKey;
@@ -29,6 +30,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 
 /**
  * Collects a port's {@link StatusDetails}. Use it under the port's lock.
@@ -53,7 +55,17 @@ record DetailsReading(GuardedState guarded, Consumer consumer, PortState shown) 
         Fault fault = isDisconnected(condition) ? connectionFault() : recoveryRemedy(waits);
         return new StatusDetails(traits(condition), fault,
                 failure(condition, cause), guarded.refusedMove, limits(), exception(chain, cause),
-                cause.isKnown() ? cause.outline() : shown.sentence().followedBy(problem).outline());
+                cause.isKnown() ? cause.outline() : shown.sentence().followedBy(problem).outline(), suspect());
+    }
+
+    private SuspectMessage suspect() {
+        Suspect latest = latestInPause().orElse(null);
+        if (latest == null || latest.fault().poisonEntry().isEmpty()) {
+            return SuspectMessage.NONE;
+        }
+        Set<String> entries = new TreeSet<>(guarded.settings().poisonExceptions());
+        entries.add(latest.fault().poisonEntry());
+        return new SuspectMessage(latest.message().id(), String.join(",", entries));
     }
 
     private PortOutages outages() {
@@ -174,7 +186,10 @@ record DetailsReading(GuardedState guarded, Consumer consumer, PortState shown) 
             List<Retry> failedHere = states.waiting().stream().filter(retry -> retry.tries() > 0).toList();
             return !failedHere.isEmpty() && failedHere.stream().allMatch(retry -> retry.last().known());
         }
-        return outages().pause().map(pause -> pause.failed.getOrDefault(MessageKey.of(pause.last), pause.suspect))
-                .filter(Suspect::known).isPresent();
+        return latestInPause().filter(Suspect::known).isPresent();
+    }
+
+    private Optional<Suspect> latestInPause() {
+        return outages().pause().map(pause -> pause.failed.getOrDefault(MessageKey.of(pause.last), pause.suspect));
     }
 }

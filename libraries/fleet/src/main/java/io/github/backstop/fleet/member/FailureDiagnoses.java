@@ -7,6 +7,7 @@ import io.github.backstop.port.status.Limits;
 import io.github.backstop.port.status.Quantities;
 import io.github.backstop.port.status.StatusDetails;
 import io.github.backstop.port.status.StatusDetails.Trait;
+import io.github.backstop.port.status.SuspectMessage;
 import java.util.List;
 import java.util.Optional;
 
@@ -41,7 +42,19 @@ record FailureDiagnoses(StatusDetails details, FailingMessages messages, String 
             return say("held up by what looks like an outage", KEEPS_TRYING, keeping(RESTORE))
                     .withDetail("it moves the failed message" + move() + " only if another succeeds");
         }
+        if (details.suspect().isKnown()) {
+            return probablyBad(details.suspect());
+        }
         return details.has(Trait.SEVERAL_FAILED) ? severalFailed() : oneFailed();
+    }
+
+    /** Only the operator can tell a bad value from a release that refuses good ones. */
+    private Diagnosis probablyBad(SuspectMessage suspect) {
+        Advice advice = new Advice("read-and-move", "read message " + suspect.id() + ", and if it is bad, move it with "
+                + "Move in the console or with backstop move; to move such messages at once in future, set "
+                + "poisonExceptions=" + suspect.poisonExceptions() + "; if the message is good, fix the bean or the "
+                + "service that it calls");
+        return waitingAtMessage("waiting at a failed message; the cause is probably the message's fault", advice);
     }
 
     private Diagnosis severalFailed() {
@@ -59,7 +72,11 @@ record FailureDiagnoses(StatusDetails details, FailingMessages messages, String 
         Advice advice = remedy().map(known -> known.and("move", "move the message only if it can never succeed"))
                 .orElse(new Advice("fix-or-move", "fix the cause or, if that message can never succeed, move it to let "
                         + "the others pass"));
-        Diagnosis waiting = say("waiting at a failed message",
+        return waitingAtMessage("waiting at a failed message", advice);
+    }
+
+    private Diagnosis waitingAtMessage(String problem, Advice advice) {
+        Diagnosis waiting = say(problem,
                 "the failed one holds up the others until it succeeds or is moved" + move() + messages.moveClause(),
                 advice);
         if (details.has(Trait.TRIES_NEXT)) {
@@ -107,7 +124,7 @@ record FailureDiagnoses(StatusDetails details, FailingMessages messages, String 
 
     /** For messages that are probably good. */
     private Advice keeping(Advice general) {
-        return remedy().map(known -> known.and("keep", KEEP)).orElse(general);
+        return remedy().map(known -> details.suspect().isKnown() ? known : known.and("keep", KEEP)).orElse(general);
     }
 
     private Diagnosis say(String problem, String outlook, Advice advice) {

@@ -100,6 +100,7 @@ public record PortCondition(PortStatus status, StatusDetails details, String ton
 
     /** Returns whether its failed messages are probably good ones. */
     public boolean suspectsOutage() {
-        return kind() == Condition.PAUSED || details.has(Trait.OUTAGE_CAUSE) || details.has(Trait.SEVERAL_FAILED);
+        return kind() == Condition.PAUSED || details.has(Trait.OUTAGE_CAUSE)
+                || (details.has(Trait.SEVERAL_FAILED) && !details.suspect().isKnown());
     }
 }

@@ -94,7 +94,7 @@ final class PortAttributes {
         return new StatusDetails(traits, advises ? new Fault("", text("Advice")) : given.fault(), given.failure(),
                 given.refusedMove(),
                 given.has(Trait.NO_BACKOUT_QUEUE) ? given.limits().movingTo(deadLetterQueue()) : given.limits(),
-                given.exception(), given.outline());
+                given.exception(), given.outline(), given.suspect());
     }
 
     private String deadLetterQueue() {

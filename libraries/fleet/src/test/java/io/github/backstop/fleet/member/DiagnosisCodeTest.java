@@ -50,6 +50,18 @@ class DiagnosisCodeTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"RETRYING, '', ''", "RETRYING, SEVERAL_FAILED, ''", "RETRYING, SEVERAL_FAILED, a call failed",
+        "PAUSED, '', a call failed"})
+    void nobodyIsToldToKeepAMessageThatIsProbablyBad(String condition, String traits, String failure) {
+        PortReport report = report(Map.of("condition", condition, "traits", traits, "failure", failure,
+                "suspectId", "ID:01", "suspectPoison", "state:22001"), 1);
+        FleetPort port = FleetPort.of(List.of(report), Optional.empty(), Optional.empty(), List.of());
+
+        assertThat(Diagnoses.of(port, port.worst()).text()).doesNotContain("do not move");
+        assertThat(report.condition().suspectsOutage()).isEqualTo(condition.equals("PAUSED"));
+    }
+
+    @ParameterizedTest
     @EnumSource
     void countsAndTimesDoNotChangeIt(Condition condition) {
         Map<String, String> status = Map.of("condition", condition.name());
@@ -91,6 +103,7 @@ class DiagnosisCodeTest {
             PAUSED&failure=x                                                  | remedy-cd3f8dc2+keep
             RETRYING                                                          | fix-or-move
             RETRYING&traits=SEVERAL_FAILED                                    | fix-all+keep
+            RETRYING&traits=SEVERAL_FAILED&suspectId=ID:01                    | read-and-move
             RETRYING&failure=x&failureRemedy=a                                | remedy-61+move
             FAILING                                                           | fix-or-resend
             FAILING&failure=x&failureRemedy=a                                 | remedy-61+resend

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  * @param outline     the class, the codes and the frame of that failure, and never its text
  */
 public record StatusDetails(Set<Trait> traits, Fault fault, Fault failure, Fault refusedMove, Limits limits,
-        String exception, String outline) {
+        String exception, String outline, SuspectMessage suspect) {
 
     public static final StatusDetails NONE = read(Map.of());
 
@@ -49,7 +49,7 @@ public record StatusDetails(Set<Trait> traits, Fault fault, Fault failure, Fault
                 .collect(Collectors.toUnmodifiableSet()),
                 read(fields, "fault", "remedy"), read(fields, "failure", "failureRemedy"),
                 read(fields, "refusedMove", "moveRemedy"), Limits.read(fields), fields.getOrDefault("exception", ""),
-                fields.getOrDefault("outline", ""));
+                fields.getOrDefault("outline", ""), SuspectMessage.read(fields));
     }
 
     private static Fault read(Map<String, String> fields, String problem, String remedy) {
@@ -69,27 +69,29 @@ public record StatusDetails(Set<Trait> traits, Fault fault, Fault failure, Fault
         facts.putAll(Map.of("failure", failure.problem(), "failureRemedy", failure.remedy(),
                 "refusedMove", refusedMove.problem(), "moveRemedy", refusedMove.remedy(), "exception", exception,
                 "outline", outline));
+        facts.putAll(suspect.fields());
         return facts;
     }
 
     /** Adds a refused move and an expiry from another server, because only the one that had the message knows. */
     public StatusDetails plus(StatusDetails other) {
         Fault refusal = refusedMove.isKnown() ? refusedMove : other.refusedMove;
-        StatusDetails both = new StatusDetails(traits, fault, failure, refusal, limits, exception, outline);
+        StatusDetails both = new StatusDetails(traits, fault, failure, refusal, limits, exception, outline, suspect);
         return other.has(Trait.EXPIRING) ? both.with(Trait.EXPIRING) : both;
     }
 
     public StatusDetails with(Trait trait) {
         Set<Trait> more = new HashSet<>(traits);
         more.add(trait);
-        return new StatusDetails(more, fault, failure, refusedMove, limits, exception, outline);
+        return new StatusDetails(more, fault, failure, refusedMove, limits, exception, outline, suspect);
     }
 
     /** Orders a port's servers, of which the first gives the advice. It leaves out what changes often. */
     public String sortKey() {
         Set<Trait> known = new HashSet<>(traits);
         known.remove(Trait.EXPIRING);
-        return new StatusDetails(known, fault, failure, refusedMove, limits, "", "").fields().toString();
+        return new StatusDetails(known, fault, failure, refusedMove, limits, "", "", SuspectMessage.NONE).fields()
+                .toString();
     }
 
     public String traitNames() {
