@@ -163,6 +163,15 @@ public final class Activation {
         port.health().expiry.lookBehind(lifetimes);
     }
 
+    /**
+     * @hidden For Backstop's consumers. Call it after a failure, and in each trial.
+     * @param queue as in {@link Trial#next}
+     * @return empty unless the port now needs a watch of that queue, and has none
+     */
+    public Optional<ExpiryWatch> watchExpiry(String queue) {
+        return ExpiryWatch.begin(port, queue);
+    }
+
     /** Warns if this message waits for a retry, and its remaining lifetime ends before it would be moved. */
     public void checkExpiry(String messageId, Duration left) {
         port.health().expiry.hasLeft(messageId, left);

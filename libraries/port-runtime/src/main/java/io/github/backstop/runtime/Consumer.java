@@ -375,6 +375,13 @@ final class Consumer {
                 why -> new EventText(message, message.text(guarded.identity.name(), why))));
     }
 
+    /** As {@link #await}, after an attempt that has changed nothing about the port's state. */
+    void awaitAgain(Duration wait) {
+        if (guarded.state() instanceof PortState.Recovering waiting) {
+            closeUntilRetry(waiting, wait, () -> { });
+        }
+    }
+
     /** Opens the consumer anew, in place of a wait or of an attempt's consumer. */
     void reopen() {
         reopen(Opening.Values.SAVED);

@@ -63,6 +63,9 @@ final class ExpiryWarnings {
         for (WaitingMessages.Message first : new WaitingMessages(guarded, consumer.outages).first(1)) {
             Map<String, Duration> left = lifetimes.get();
             left.forEach(this::hasLeft);
+            if (ImpliedOrder.yieldsToExpiry(consumer.outages.mode())) {
+                return;
+            }
             left.entrySet().stream().filter(other -> !other.getKey().equals(first.messageId()))
                     .min(Map.Entry.comparingByValue())
                     .ifPresent(other -> warn(other.getKey(), guarded.now().plus(other.getValue()), first.movesAt()));

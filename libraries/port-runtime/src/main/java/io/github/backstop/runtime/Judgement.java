@@ -75,7 +75,7 @@ record Judgement(GuardedState guarded, Consumer consumer, PortOutages outages, F
             suspect = suspect.in(Cause.of(failure.cause().shownFor(delivery.portName()).chain(),
                     delivery.beanClass(guarded.identity)));
         }
-        if (record.mode().isTimed() && hint == Blame.MESSAGE) {
+        if (hint == Blame.MESSAGE) {
             suspect = suspect.with(MessageFault.after(record.states().of(suspect.message()),
                     CauseClassifier.poisonEntry(thrown, delivery.reported), delivery.brokenBody));
         }
@@ -106,7 +106,10 @@ record Judgement(GuardedState guarded, Consumer consumer, PortOutages outages, F
         if (strategy.isOwnFault(outcome)) {
             outages.tell(delivery, Trial::failedByItself);
         } else if (!(outcome.verdict() instanceof Verdict.Stop)) {
-            outages.pause().orElseThrow().last = outcome.failure().orElseThrow();
+            Pause pause = outages.pause().orElseThrow();
+            if (pause.passing.isEmpty()) { // operators must see what holds up the port
+                pause.last = outcome.failure().orElseThrow();
+            }
             excuse(strategy, suspect);
             outages.tell(delivery, trial -> trial.failed(suspect));
         }

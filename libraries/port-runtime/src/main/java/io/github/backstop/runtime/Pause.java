@@ -2,13 +2,18 @@
 package io.github.backstop.runtime;
 
 import io.github.backstop.port.failure.FailedDelivery;
+import io.github.backstop.runtime.retry.ExpiringMessages;
 import io.github.backstop.runtime.retry.MessageKey;
 import io.github.backstop.runtime.retry.Suspect;
 import io.github.backstop.runtime.retry.Trial;
+import java.time.Duration;
 import java.time.Instant;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /** From the failure that closed a port's consumer until the port resumes or stops. Guarded by the port's lock. */
 final class Pause {
@@ -29,12 +34,27 @@ final class Pause {
     long progressMillis; // when that attempt last did something
     long slowestMillis; // of the deliveries that have ended in it, or just before it
 
+    final ExpiringMessages expiring = new ExpiringMessages();
+    /** The queues that have an {@link ExpiryWatch}. */
+    final Set<String> watched = new HashSet<>();
+    final AtomicBoolean hasWarnedOfWatch = new AtomicBoolean();
+    /** What the present attempt lets pass; empty unless it is only for that. */
+    List<ExpiringMessages.Waiting> passing = List.of();
+    long nextPassMillis = Long.MIN_VALUE;
+    long retryMillis; // when the next attempt is due that is not only for that
+
     Pause(Instant since, FailedDelivery first, Suspect suspect, long slowestMillis) {
         this.since = since;
         this.first = first;
         this.suspect = suspect;
         this.slowestMillis = slowestMillis;
         last = first;
+    }
+
+    void expectRetry(GuardedState guarded, Duration wait) {
+        passing = List.of();
+        nextAttempt = guarded.now().plus(wait);
+        retryMillis = guarded.millis() + wait.toMillis();
     }
 
     /** Names the message that the trials have met at the head of the queue, unless one has met the present suspect. */

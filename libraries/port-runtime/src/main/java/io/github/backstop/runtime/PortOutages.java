@@ -6,14 +6,17 @@ import io.github.backstop.port.config.PortSettings;
 import io.github.backstop.port.event.PortMessage;
 import io.github.backstop.port.failure.FailedDelivery;
 import io.github.backstop.port.rules.Fact;
+import io.github.backstop.port.rules.ImpliedOrder;
 import io.github.backstop.port.rules.QueueThreshold;
 import io.github.backstop.port.state.PortState.Kind;
 import io.github.backstop.port.status.Condition;
 import io.github.backstop.port.verdict.PoisonPolicy;
 import io.github.backstop.port.verdict.PortMode;
 import io.github.backstop.port.verdict.RedeliveryDelay;
+import io.github.backstop.runtime.retry.ExpiringMessages;
 import io.github.backstop.runtime.retry.FailureRecord;
 import io.github.backstop.runtime.retry.MessageKey;
+import io.github.backstop.runtime.retry.PassingTrial;
 import io.github.backstop.runtime.retry.PassiveTrial;
 import io.github.backstop.runtime.retry.RecentOutcomes;
 import io.github.backstop.runtime.retry.Retry;
@@ -24,6 +27,7 @@ import io.github.backstop.runtime.strategy.PausingStrategy;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.RejectedExecutionException;
@@ -104,10 +108,26 @@ public final class PortOutages {
     }
 
     void attemptNow() {
-        if (pause != null && (pause.nextAttempt != null || !(consumer.isStartUnderWay() || allSessionsBusy()))) {
-            pause.nextAttempt = null; // the consumer opens later, and the caller may read the status first
-            consumer.reopen();
+        if (pause == null) {
+            return;
         }
+        pause.retryMillis = guarded.millis();
+        if (pause.nextAttempt != null || !(consumer.isStartUnderWay() || allSessionsBusy())) {
+            attempt(List.of());
+        }
+    }
+
+    /** @param passing the only messages to deliver; empty for a usual attempt */
+    void attempt(List<ExpiringMessages.Waiting> passing) {
+        pause.passing = passing;
+        pause.nextAttempt = null; // the consumer opens later, and the caller may read the status first
+        consumer.reopen();
+    }
+
+    /** Returns whether the paused port is idle, and its last attempt could connect. */
+    boolean isBetweenAttempts() {
+        return pause.nextAttempt != null && pause.problem.isEmpty() && !consumer.isStartUnderWay()
+                && !allSessionsBusy();
     }
 
     /**
@@ -255,7 +275,7 @@ public final class PortOutages {
         }
         outages += pause.attempt == 0 && (!atMessage || pause.suspect.known()) ? 1 : 0;
         pause.attempt++;
-        pause.nextAttempt = guarded.now().plus(wait);
+        pause.expectRetry(guarded, wait);
         String what = atMessage ? pause.describeWait() : "paused by an outage";
         Sentence reason = EventText.cause(pause.last.cause()).between(what + "; cause: ", "").followedBy(trouble)
                 .between("", "; attempt " + pause.attempt + " follows after " + wait.toSeconds() + " s");
@@ -305,8 +325,15 @@ public final class PortOutages {
             return Optional.empty();
         }
         Trial.Plan plan = new Trial.Plan(pause.attempt, pause.suspect, pause.failed.size(), record.policy());
-        Trial trial = consumer.canFetch() ? strategy.trial(plan, Delivery::onCurrentThread)
-                : new PassiveTrial(plan, record, Delivery::onCurrentThread);
+        Trial trial;
+        if (!consumer.canFetch()) {
+            trial = new PassiveTrial(plan, record, Delivery::onCurrentThread);
+        } else if (pause.passing.isEmpty() || !ImpliedOrder.yieldsToExpiry(record.mode())) {
+            pause.passing = List.of();
+            trial = strategy.trial(plan, Delivery::onCurrentThread);
+        } else {
+            trial = new PassingTrial(plan, record, Delivery::onCurrentThread, pause.expiring, pause.passing);
+        }
         opened.trials.add(trial);
         return Optional.of(trial);
     }
@@ -356,6 +383,12 @@ public final class PortOutages {
     }
 
     private void stillFailing(Activation attempt) {
+        if (!pause.passing.isEmpty()) {
+            Duration rest = Duration.ofMillis(Math.max(0, pause.retryMillis - guarded.millis()));
+            pause.expectRetry(guarded, rest);
+            consumer.awaitAgain(rest);
+            return;
+        }
         MessageKey before = pause.suspect.message();
         if (record.mode().isOrdered()) {
             pause.followHead(attempt.trials);

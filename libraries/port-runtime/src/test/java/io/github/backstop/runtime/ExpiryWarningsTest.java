@@ -10,7 +10,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
 class ExpiryWarningsTest {
-    private final PortFixture fixture = new PortFixture("profile", "production").open();
+    private final PortFixture fixture = new PortFixture("profile", "production", "keepOrder", "true").open();
 
     @Test
     void aPortLooksOnlyWhileItWaitsAndIsQuietAfterAWarning() {

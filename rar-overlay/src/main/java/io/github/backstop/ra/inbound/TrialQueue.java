@@ -6,11 +6,13 @@ import io.github.backstop.connector.move.MessageReference;
 import io.github.backstop.port.failure.Fingerprint;
 import io.github.backstop.ra.mq.MqFailure;
 import io.github.backstop.ra.mq.SideConnections;
+import io.github.backstop.ra.requeue.ExpiryBrowser;
 import io.github.backstop.ra.support.AdapterMessage;
 import io.github.backstop.ra.support.ContextLoader;
 import io.github.backstop.runtime.Activation;
 import io.github.backstop.runtime.retry.Choice;
 import io.github.backstop.runtime.retry.MessageKey;
+import io.github.backstop.runtime.retry.PassingTrial;
 import io.github.backstop.runtime.retry.PresenceCheck;
 import io.github.backstop.runtime.retry.RedeliveryTimes.Found;
 import io.github.backstop.runtime.retry.Trial;
@@ -60,6 +62,8 @@ public final class TrialQueue {
                 lookForDeparted();
             }
             activation.trialEnded();
+            // The port also waits on queues whose own messages have not failed.
+            ExpiryBrowser.startIfNeeded(activation, check.connections(), queue.origin());
             return false;
         }
         faulty = byId && check.findsFault(trial.suspect().message().id(), !activation.mode().putsBack());
@@ -68,7 +72,10 @@ public final class TrialQueue {
 
     /** Returns the selectors to try in turn, where null selects any message. If all miss, call {@link #afterMiss}. */
     public List<String> selectors() {
-        return faulty ? List.of() : choices.stream().map(choice -> JmsLookup.selector(choice, selector, byId)).toList();
+        if (faulty || (!byId && trial instanceof PassingTrial)) { // without its id, any message could pass
+            return List.of();
+        }
+        return choices.stream().map(choice -> JmsLookup.selector(choice, selector, byId)).toList();
     }
 
     /** Returns a selector for the step's message if a browse finds one. Otherwise it tells the trial. */

@@ -43,7 +43,7 @@ class ExpiryTest extends IbmSite {
     }
 
     @ParameterizedTest
-    @CsvSource({"900, true, 1", "60, true, 0", "900, false, 0"})
+    @CsvSource({"900, true, 1", "60, true, 0", "900, false, 0", "900, , 0"})
     void anOrderedPortWarnsOfMessagesBehindAFailedOne(String retryFor, String keepOrder, int count) throws Exception {
         site.send("bad", "lasting");
         site.sendTo(TEN_MINUTES, "one", "two");
@@ -58,7 +58,7 @@ class ExpiryTest extends IbmSite {
         site.send("bad");
         site.sendTo(TEN_MINUTES, "one");
 
-        assertThat(warningsAfterSomeRetries("900", null)).singleElement().asString()
+        assertThat(warningsAfterSomeRetries("900", "true")).singleElement().asString()
                 .contains("BSTP1742W", "a lower retryFor");
     }
 

@@ -22,6 +22,11 @@ public record ImpliedOrder(String cost, String remedy) {
                 shorterWait(passes) + (passes ? ", or keepOrder=true if the order matters" : "")));
     }
 
+    /** Returns whether messages may pass a failed one rather than expire behind it. */
+    public static boolean yieldsToExpiry(PortMode mode) {
+        return mode.isOrderImplied() && mode.triesOtherMessages();
+    }
+
     /** Names a setting that such a port accepts, with which the others wait less. */
     public static String shorterWait(boolean passes) {
         return passes ? "set keepOrder=false to let them pass" : "set a lower retryFor to shorten their wait";

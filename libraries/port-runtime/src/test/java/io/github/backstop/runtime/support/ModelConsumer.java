@@ -67,6 +67,7 @@ public final class ModelConsumer implements Delegate {
     private final VirtualTime clock;
     private final Supplier<ListenerPort> port;
     private final boolean wrapped;
+    private final ModelExpiry expiry;
     private final List<Running> running = new ArrayList<>();
     private final Set<Delivery> timedOut = new HashSet<>();
     private final Set<Delivery> cutOff = new HashSet<>();
@@ -86,6 +87,7 @@ public final class ModelConsumer implements Delegate {
         this.clock = clock;
         this.port = port;
         this.wrapped = wrapped;
+        expiry = new ModelExpiry(queue, clock);
     }
 
     @Override
@@ -166,6 +168,7 @@ public final class ModelConsumer implements Delegate {
 
     /** Returns false if nothing can happen until time passes or a message comes. */
     public boolean step() {
+        expiry.step();
         int busy = 0;
         for (Running one : running) {
             if (!one.end().isAfter(clock.instant())) {
@@ -386,6 +389,7 @@ public final class ModelConsumer implements Delegate {
             if (queue.messages.contains(message)) {
                 moveIfDue(message, ended.life());
             }
+            expiry.startIfNeeded(ended.life());
         }
     }
 }

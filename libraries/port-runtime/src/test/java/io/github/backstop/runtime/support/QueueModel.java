@@ -17,6 +17,7 @@ import io.github.backstop.runtime.retry.PutBackWorker;
 import io.github.backstop.runtime.retry.PutBackWorker.Result;
 import io.github.backstop.runtime.retry.RedeliveryTimes.Found;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -43,6 +44,7 @@ public final class QueueModel implements PutBackWorker.Connection, PutBackWorker
         boolean foreign;
         boolean removed;
         int backoutCount;
+        Instant expires; // null for never
         /** Got in a unit of work that has not ended. */
         boolean taken;
 
@@ -71,6 +73,7 @@ public final class QueueModel implements PutBackWorker.Connection, PutBackWorker
     final Set<Queued> messages = new TreeSet<>(ORDER);
     /** Those that have never been got. */
     final Set<Queued> fresh = new TreeSet<>(ORDER);
+    final List<Queued> expiring = new ArrayList<>();
     final BrowseMarks marks = new BrowseMarks();
     final int threshold;
     private final Map<String, List<Queued>> byId = new HashMap<>();
@@ -107,6 +110,13 @@ public final class QueueModel implements PutBackWorker.Connection, PutBackWorker
     public boolean put(String id, int priority) {
         Queued message = new Queued(id);
         return obstacle(true).isEmpty() && add(message, priority) && fresh.add(message);
+    }
+
+    public void putExpiring(String name, Instant expires) {
+        put(name);
+        Queued message = called(name).orElseThrow();
+        message.expires = expires;
+        expiring.add(message);
     }
 
     /** Adds messages of another selector, which nobody takes. */

@@ -1,0 +1,105 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.runtime;
+
+import io.github.backstop.port.event.PortMessage;
+import io.github.backstop.port.rules.ImpliedOrder;
+import io.github.backstop.port.verdict.PortMode;
+import io.github.backstop.port.verdict.RedeliveryDelay;
+import io.github.backstop.runtime.retry.ExpiringMessages.Sighting;
+import io.github.backstop.runtime.retry.ExpiringMessages.Waiting;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * For Backstop's consumers: receives what a browser sees on one queue while the port waits at a failed message, and
+ * starts the attempts in which messages pass that would expire. It outlasts the consumers of those attempts, and ends
+ * with the wait. Thread safe.
+ */
+public final class ExpiryWatch implements AutoCloseable {
+
+    /** Each attempt opens a consumer. */
+    private static final long BETWEEN_ATTEMPTS_MILLIS = 1_000;
+
+    private final ListenerPort port;
+    private final GuardedState guarded;
+    private final PortOutages outages;
+    private final Pause pause;
+    private final String queue;
+
+    private ExpiryWatch(ListenerPort port, Pause pause, String queue) {
+        this.port = port;
+        this.pause = pause;
+        this.queue = queue;
+        guarded = port.guarded;
+        outages = port.outages();
+    }
+
+    static Optional<ExpiryWatch> begin(ListenerPort port, String queue) {
+        return port.guarded.read(() -> {
+            Pause pause = port.outages().pause().orElse(null);
+            if (pause == null || !ImpliedOrder.yieldsToExpiry(port.outages().mode()) || !pause.watched.add(queue)) {
+                return Optional.empty();
+            }
+            return Optional.of(new ExpiryWatch(port, pause, queue));
+        });
+    }
+
+    /** Returns false once the wait has ended. */
+    public boolean isNeeded() {
+        return guarded.read(() -> outages.pause().equals(Optional.of(pause))
+                && ImpliedOrder.yieldsToExpiry(outages.mode()));
+    }
+
+    /** Reports a message that has an expiry. Report it again after each rollback. */
+    public void seen(String id, String token, int backoutCount, Duration left) {
+        Duration delay = RedeliveryDelay.of(outages.mode().settings()).after(backoutCount, () -> 0.5);
+        pause.expiring.add(new Sighting(queue, id, token, backoutCount, left), delay, guarded.millis(),
+                guarded.read(this::waitEnd));
+    }
+
+    /** Starts an attempt if messages are due to pass. Call it a few times a second. */
+    public void review() {
+        guarded.change(this::passIfDue).ifPresent(first -> port.notices.write(PortMessage.EXPIRING_MESSAGES_PASS,
+                first.message().id(), first.message().id(), guarded.read(() -> pause.suspect.message().id())));
+    }
+
+    /** Returns the message that passes, if it is the first in this wait. */
+    private Optional<Waiting> passIfDue() {
+        long now = guarded.millis();
+        if (!isNeeded() || !outages.isBetweenAttempts() || now < pause.nextPassMillis) {
+            return Optional.empty();
+        }
+        List<Waiting> due = pause.expiring.due(pause.suspect, now, waitEnd());
+        if (due.isEmpty()) {
+            return Optional.empty();
+        }
+        boolean isFirst = pause.nextPassMillis == Long.MIN_VALUE;
+        pause.nextPassMillis = now + BETWEEN_ATTEMPTS_MILLIS;
+        outages.attempt(due);
+        return isFirst ? Optional.of(due.get(0)) : Optional.empty();
+    }
+
+    /** The move follows the first retry after retryFor. If that is past, the next message can take as long again. */
+    private long waitEnd() {
+        PortMode mode = outages.mode();
+        Duration failedFor = outages.record().states().of(pause.suspect.message()).retry()
+                .filter(retry -> !outages.record().policy().isOverdue(retry.failedFor()))
+                .map(retry -> retry.failedFor().plus(Duration.between(retry.last().at(), guarded.now())))
+                .orElse(Duration.ZERO);
+        return guarded.millis()
+                + mode.retryFor().minus(failedFor).plus(mode.settings().maximumRedeliveryDelay()).toMillis();
+    }
+
+    /** The queue cannot be browsed, although the connection works. The port's next attempt tries again. */
+    public void failed(String reason) {
+        if (!pause.hasWarnedOfWatch.getAndSet(true)) {
+            port.notices.write(PortMessage.EXPIRY_NOT_WATCHED, "", reason);
+        }
+    }
+
+    @Override
+    public void close() {
+        guarded.read(() -> pause.watched.remove(queue));
+    }
+}

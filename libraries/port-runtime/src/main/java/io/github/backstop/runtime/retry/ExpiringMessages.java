@@ -1,0 +1,70 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.runtime.retry;
+
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The messages with an expiry that wait behind a failed one. None passes until one that would not survive the wait has
+ * used half of the time that it had left, so a short fault keeps the order. From then on all of those pass, in the
+ * order in which they were seen. Times are those of a monotonic clock. Thread safe.
+ */
+public final class ExpiringMessages {
+
+    /**
+     * A browsed message.
+     *
+     * @param queue as in {@link Trial#next}
+     * @param token tells it from others with its id
+     */
+    public record Sighting(String queue, String id, String token, int backoutCount, Duration left) {
+
+        private String key() {
+            return queue + "/" + id + "/" + token;
+        }
+    }
+
+    /** @param dueMillis when the delay after its own latest failure ends */
+    public record Waiting(Sighting message, long seenMillis, long dueMillis) {
+
+        public long expiresMillis() {
+            return seenMillis + message.left().toMillis();
+        }
+
+        private long halfMillis() {
+            return seenMillis + message.left().toMillis() / 2;
+        }
+    }
+
+    // guarded by this
+    private final Map<String, Waiting> waiting = new LinkedHashMap<>();
+    private boolean passing;
+
+    /**
+     * @param delay   after the message's own failures
+     * @param waitEnd when the port's wait is likely to end
+     */
+    public synchronized void add(Sighting message, Duration delay, long now, long waitEnd) {
+        Waiting seen = new Waiting(message, now, now + Math.min(delay.toMillis(), message.left().toMillis() / 2));
+        if (waiting.size() < MessageStates.MAX_MESSAGES || seen.expiresMillis() < waitEnd) {
+            waiting.put(message.key(), seen);
+        }
+    }
+
+    /** Returns the messages that are to pass the first one now. */
+    public synchronized List<Waiting> due(Suspect first, long now, long waitEnd) {
+        waiting.values().removeIf(one -> one.expiresMillis() <= now);
+        List<Waiting> endangered = waiting.values().stream().filter(one -> one.expiresMillis() < waitEnd)
+                .filter(one -> one.message().backoutCount() == 0 || !one.message().id().equals(first.message().id()))
+                .toList();
+        passing |= endangered.stream().anyMatch(one -> one.halfMillis() <= now);
+        return passing ? endangered.stream().filter(one -> one.dueMillis() <= now).toList() : List.of();
+    }
+
+    /** It has had its turn. If that ended in a rollback, it is seen again, perhaps before this call. */
+    synchronized void tried(Waiting one) {
+        waiting.remove(one.message().key(), one);
+    }
+}

@@ -1,0 +1,89 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.runtime.retry;
+
+import io.github.backstop.runtime.retry.ExpiringMessages.Waiting;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/**
+ * An attempt between the retries of an ordered port. It delivers only {@link ExpiringMessages}, and the port then goes
+ * on waiting at its first message.
+ */
+public final class PassingTrial extends Trial {
+
+    /** A step is repeated if its delivery ended undecided. */
+    private static final int STEPS_FOR_ONE_MESSAGE = 3;
+
+    private final ExpiringMessages expiring;
+    // guarded by this
+    private final Deque<Waiting> due;
+    private int repeats;
+
+    public PassingTrial(Plan plan, FailureRecord record, Supplier<Object> entered, ExpiringMessages expiring,
+            List<Waiting> due) {
+        super(plan, record, entered);
+        this.expiring = expiring;
+        this.due = new ArrayDeque<>(due);
+    }
+
+    @Override
+    public synchronized <E extends Exception> Optional<List<Choice>> next(String name, Sample.Browser<E> browser) {
+        if (repeats >= STEPS_FOR_ONE_MESSAGE) {
+            advance();
+        }
+        while (!due.isEmpty() && !due.getFirst().message().queue().equals(name)) {
+            due.removeFirst();
+        }
+        if (due.isEmpty() || isDone()) {
+            step = Step.DONE;
+            return Optional.empty();
+        }
+        repeats++;
+        ExpiringMessages.Sighting message = due.getFirst().message();
+        return Optional.of(List.of(Choice.withId(message.id(), message.backoutCount() + 1)));
+    }
+
+    private void advance() {
+        repeats = 0;
+        if (!due.isEmpty()) {
+            expiring.tried(due.removeFirst());
+        }
+    }
+
+    @Override
+    public synchronized void succeeded() {
+        advance();
+    }
+
+    /** In an outage, one call for each attempt is enough. */
+    @Override
+    public synchronized void failed(Suspect failed) {
+        advance();
+        if (failed.known()) {
+            step = Step.DONE;
+        }
+    }
+
+    @Override
+    public synchronized void failedByItself() {
+        advance();
+    }
+
+    @Override
+    public synchronized void noMessage() {
+        advance();
+    }
+
+    @Override
+    int sampleLength() {
+        return 0;
+    }
+
+    @Override
+    boolean passesFirst() {
+        return true;
+    }
+}

@@ -1,0 +1,52 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.runtime.support;
+
+import io.github.backstop.runtime.Activation;
+import io.github.backstop.runtime.ExpiryWatch;
+import io.github.backstop.runtime.support.QueueModel.Queued;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Stands for the queue manager that discards expired messages, and for the adapter's browser that reports them. */
+final class ModelExpiry {
+
+    private final QueueModel queue;
+    private final VirtualTime clock;
+    /** The backout count with which each message was last reported. */
+    private final Map<Queued, Integer> marks = new HashMap<>();
+    private ExpiryWatch watch; // null unless the port waits
+
+    ModelExpiry(QueueModel queue, VirtualTime clock) {
+        this.queue = queue;
+        this.clock = clock;
+    }
+
+    void startIfNeeded(Activation life) {
+        life.watchExpiry(String.valueOf(queue.hashCode())).ifPresent(begun -> {
+            watch = begun;
+            marks.clear();
+        });
+    }
+
+    void step() {
+        if (queue.expiring.isEmpty()) {
+            return;
+        }
+        queue.expiring.removeIf(message -> message.removed);
+        List<Queued> shown = queue.expiring.stream().filter(queue::shows).toList();
+        shown.stream().filter(message -> !message.expires.isAfter(clock.instant())).forEach(queue::remove);
+        if (watch == null || !watch.isNeeded()) {
+            return;
+        }
+        for (Queued message : shown) {
+            if (!message.removed && marks.getOrDefault(message, -1) != message.backoutCount) {
+                marks.put(message, message.backoutCount);
+                watch.seen(message.id, message.token, message.backoutCount,
+                        Duration.between(clock.instant(), message.expires));
+            }
+        }
+        watch.review();
+    }
+}

@@ -1,0 +1,113 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.ra.inbound;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.github.backstop.port.management.ListenerPortMXBean;
+import io.github.backstop.qmgr.call.GetOptions;
+import io.github.backstop.qmgr.record.Verb;
+import io.github.backstop.ra.BackstopActivationSpec;
+import io.github.backstop.ra.server.Ports;
+import java.time.Duration;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** While keepOrder is unset, messages pass a failing one rather than expire behind it. */
+@Tag("client")
+class ExpiringRequestsTest extends IbmSite {
+
+    private static final String TEN_MINUTES = "?expiry=600000";
+
+    ExpiringRequestsTest() {
+        queues("");
+    }
+
+    /** The first retry is due long after the requests' expiry. */
+    private static void waitsLong(BackstopActivationSpec spec) {
+        spec.setRetryFor("86400");
+        spec.setRedeliveryDelay("3600000");
+    }
+
+    /** Waits until the port has browsed to the end of the queue. */
+    private void passHalfOfTheLifetime() {
+        await().until(() -> site.calls(Verb.MQGET).stream()
+                .anyMatch(call -> call.failed() && (call.options() & GetOptions.MARK_BROWSE_HANDLE) != 0));
+        assertThat(service.processed).isEmpty();
+        site.time().skip(Duration.ofMinutes(6));
+    }
+
+    private void awaitProcessed(String... bodies) {
+        await().untilAsserted(() -> assertThat(service.processed).containsExactly(bodies));
+    }
+
+    private void passesOnlyRequests(Consumer<BackstopActivationSpec> route) throws Exception {
+        site.send("bad", "lasting");
+        site.sendTo("queue:///Q1" + TEN_MINUTES, "one", "two");
+        ListenerPortMXBean port = site.activate(PORT, bean, route.andThen(ExpiringRequestsTest::waitsLong));
+
+        passHalfOfTheLifetime();
+        awaitProcessed("one", "two");
+        site.sendTo("queue:///Q1" + TEN_MINUTES + "&priority=9", "urgent");
+        site.time().skip(Duration.ofSeconds(1));
+        awaitProcessed("one", "two", "urgent");
+
+        await().untilAsserted(() -> assertThat(site.bodies("Q1")).containsExactly("bad", "lasting"));
+        assertThat(port.getRolledBack()).isEqualTo(1);
+    }
+
+    @Test
+    void requestsPassAndOtherMessagesWait() throws Exception {
+        passesOnlyRequests(spec -> { });
+    }
+
+    @Tag("adapter")
+    @ParameterizedTest
+    @ValueSource(strings = {"IBM's adapter", "exclusive", "selector", "alias"})
+    void withOtherConsumers(String kind) throws Exception {
+        site.queueManager().mqsc(kind.equals("exclusive") ? "ALTER QLOCAL(Q1) NOSHARE" : "DEFINE QALIAS(A) TARGET(Q1)");
+        passesOnlyRequests(switch (kind) {
+            case "IBM's adapter" -> behind("habit=EAGER");
+            case "selector" -> spec -> spec.setMessageSelector("JMSPriority > 0");
+            case "alias" -> spec -> spec.setQueueName("A");
+            default -> spec -> { };
+        });
+    }
+
+    @Tag("adapter")
+    @Test
+    void onADurableSubscription() throws Exception {
+        site.queueManager().mqsc("ALTER QMODEL(SYSTEM.DURABLE.MODEL.QUEUE) BOTHRESH(0) BOQNAME(BOQ)");
+        ListenerPortMXBean port = site.subscribe(PORT, bean, "news",
+                Site.durable("shop", "news", ExpiringRequestsTest::waitsLong));
+        port.stop();
+        Ports.awaitState(PORT, "STOPPED");
+        site.publish("news", "bad", "lasting");
+        site.publish("topic://news" + TEN_MINUTES, "one", "two");
+        port.start();
+
+        passHalfOfTheLifetime();
+        awaitProcessed("one", "two");
+    }
+
+    @Tag("adapter")
+    @Test
+    void theBrowserEndsWithTheWait() throws Exception {
+        site.send("bad");
+        ListenerPortMXBean port = site.activate("ending", bean, ExpiringRequestsTest::waitsLong);
+        await().until(ExpiringRequestsTest::isBrowsing);
+
+        port.stop();
+
+        Ports.awaitState("ending", "STOPPED");
+        await().until(() -> !isBrowsing());
+    }
+
+    private static boolean isBrowsing() {
+        return Thread.getAllStackTraces().keySet().stream()
+                .anyMatch(thread -> thread.getName().equals("backstop-expiry-ending"));
+    }
+}
