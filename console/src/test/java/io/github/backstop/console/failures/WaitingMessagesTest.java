@@ -173,11 +173,11 @@ class WaitingMessagesTest extends Incident {
         failure = body -> new NumberFormatException("For input string: 12,5");
         String id = waiting(true, 1, "hopeless 1", "order 2").get(0);
 
-        await().untilAsserted(() -> assertThat(List.of(console.page(PORT), console.overview(),
-                console.send("GET /ports/" + PORT))).allSatisfy(text -> assertThat(text)
-                .contains("the cause is probably the message", id, "poisonExceptions=java.lang.NumberFormatException")
-                .doesNotContain("by hand")));
-        assertThat(console.overview()).contains("Read message <", "data-action=\"move\" data-message=\"" + id);
+        await().untilAsserted(() -> assertThat(List.of(console.page(PORT), console.send("GET /ports/" + PORT)))
+                .allSatisfy(text -> assertThat(text).contains("the cause is probably the message", id,
+                        "poisonExceptions=java.lang.NumberFormatException").doesNotContain("by hand")));
+        assertThat(console.page(PORT)).containsSubsequence("id=\"trouble\"", "port/message?", ">Move<",
+                "id=\"retrying\"");
 
         fixed = true;
         assertThat(console.send("POST /ports/" + PORT + "/messages/" + id + "/move?place=INPUT")).startsWith("200");
