@@ -45,7 +45,10 @@
         <dl class="numbers">
           <div><dt>${job.doneLabel()}</dt><dd id="done">${Format.number(status.done())}</dd></div>
           <div><dt>Refused</dt><dd>${Format.number(status.refused())}</dd></div>
-          <div><dt>Already gone</dt><dd>${Format.number(status.gone())}</dd></div>
+          <div><dt>Not found</dt><dd>${Format.number(status.gone())}</dd></div>
+          @if(status.inDoubt() > 0)
+            <div><dt>In doubt</dt><dd id="in-doubt">${Format.number(status.inDoubt())}</dd></div>
+          @endif
           <div><dt>Remaining</dt><dd>${Format.number(status.total() - job.handled())}</dd></div>
           @if(job.followsMessages())
             <div><dt>Processed</dt><dd id="processed">${Format.number(status.processed())}</dd></div>
@@ -67,7 +70,9 @@
           <dt>Started</dt><dd>@template.part.time(status.started()) by <bdi>${status.operator()}</bdi></dd>
           @if(status.ended().isPresent())<dt>Ended</dt><dd>@template.part.time(status.ended().get())</dd>@endif
           <dt>Server</dt><dd id="server">${status.server()}</dd>
-          @if(job.mayUndo())<dt>Undo until</dt><dd>@template.part.time(status.undoUntil().get())</dd>@endif
+          @if(job.mayUndo() && status.undoneBy().isEmpty())
+            <dt>Undo until</dt><dd>@template.part.time(status.undoUntil().get())</dd>
+          @endif
           @if(job.keepsOriginal())<dt>Kept until</dt><dd>@template.part.time(status.keptUntil().get())</dd>@endif
           @if(!status.undoneBy().isEmpty())
             <dt>Undo</dt>

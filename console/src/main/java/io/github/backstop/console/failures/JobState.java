@@ -8,6 +8,6 @@ public enum JobState {
     STOPPED,
     /** A queue or the connection failed. No message is lost or duplicated. */
     FAILED,
-    /** The job's server has stopped, and no other one has taken over. */
+    /** The job's server has stopped or lost the journal, and no other one has taken over. */
     INTERRUPTED
 }

@@ -11,7 +11,7 @@ import java.util.Optional;
  * The progress of a bulk job.
  *
  * @param done    messages resent, moved or deleted; in a dry run, those that would be
- * @param gone    messages that had already left their queue
+ * @param gone    messages that were not found: they had left their queue, or another program had them locked
  * @param refused messages that stay where they were
  * @param targets planned message count by target queue
  * @param note    why the job waits, stopped or failed, or the last refusal
@@ -26,10 +26,11 @@ import java.util.Optional;
  * @param complete    whether it has ended, has acted on each of its messages, and has left nothing out
  * @param confirm     of a dry run: the code that confirms exactly its messages
  * @param checkedAt of a resend: when it last looked what has become of its messages
+ * @param inDoubt   messages that an interrupted run may or may not have handled
  */
 public record JobStatus(String id, Action action, boolean dryRun, String operator, JobState state,
         int total, int done, int gone, int refused, Map<String, Integer> targets, String note, Instant started,
         Optional<Instant> ended, int processed, int failedAgain, int waiting, String server, List<String> ports,
         boolean resumable, Optional<Instant> undoUntil, Optional<Instant> keptUntil, String undoneBy, boolean complete,
-        String confirm, Optional<Instant> checkedAt) {
+        String confirm, Optional<Instant> checkedAt, int inDoubt) {
 }

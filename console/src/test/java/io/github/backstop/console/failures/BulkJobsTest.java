@@ -36,7 +36,7 @@ class BulkJobsTest extends Incident {
         assertThat(run(new JobRequest(RESEND, EVERYTHING, "", 0, 0, true, false)).targets())
                 .isEqualTo(Map.of("ORDERS", 3));
         assertThat(run(new JobRequest(MOVE, EVERYTHING, "TYPO", 0, 0, true, false)).note()).contains("2085");
-        assertThat(run(request(MOVE, EVERYTHING, "TYPO")).refused()).isEqualTo(3);
+        assertThat(run(request(MOVE, EVERYTHING, "TYPO")).state()).isEqualTo(JobState.FAILED);
         assertThat(List.of(new JobRequest(DELETE, EVERYTHING, "", 0, 0, false, false), request(MOVE, EVERYTHING, ""),
                 request(MOVE, EVERYTHING, "BOQ"), request(RESEND, EVERYTHING, "OTHER")))
                 .allSatisfy(bad -> assertThatThrownBy(() -> run(bad)).isInstanceOf(IllegalArgumentException.class));

@@ -207,7 +207,16 @@ abstract class Incident {
         journal.flush();
     }
 
+    /** The database's clock cannot be set, so the times of the purges come closer instead. */
     void advance(Duration time) {
+        if (time.toHours() > 0) {
+            journal.database().transaction(connection -> Sql.update(connection,
+                    "update backstop_job set kept_until = kept_until - interval '" + time.toSeconds() + "' second"));
+        }
+        advanceThisServer(time);
+    }
+
+    void advanceThisServer(Duration time) {
         secondsAhead.addAndGet(time.toSeconds());
     }
 

@@ -158,7 +158,7 @@ class LastingJobsTest extends Incident {
 
         advance(Duration.ofHours(3));
 
-        await().until(() -> jobs.status(early.id()).undoUntil().isEmpty() && depth("OTHER") == 1);
+        await().until(() -> jobs.status(early.id()).keptUntil().isEmpty() && depth("OTHER") == 1);
         assertThat(bodies("OTHER")).containsExactly("deleted twice");
         assertThatThrownBy(() -> jobs.undo(early.id(), OPERATOR)).hasMessageContaining("cannot be undone");
     }

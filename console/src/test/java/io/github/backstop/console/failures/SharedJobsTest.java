@@ -92,10 +92,10 @@ class SharedJobsTest extends FleetIncident {
         await().until(() -> transfers.get() == freezeAfter);
 
         assertThat(audit(job)).containsAll(ids.subList(0, freezeAfter));
-        assertThat(takenOver(job)).extracting(JobStatus::state, JobStatus::done, JobStatus::gone)
-                .containsExactly(JobState.DONE, 130, 0);
-        await().until(() -> jobs.status(job.id()).processed() == 130);
-        assertThat(processed).hasSize(130).doesNotHaveDuplicates();
+        assertThat(takenOver(job)).extracting(JobStatus::state, end -> end.done() + end.inDoubt(),
+                JobStatus::gone, JobStatus::complete).containsExactly(JobState.DONE, 130, 0, false);
+        await().until(() -> jobs.status(job.id()).waiting() == 0 && processed.size() == 130);
+        assertThat(processed).doesNotHaveDuplicates();
         assertThat(audit(job)).as("outcomes, and no announcements").containsExactlyInAnyOrderElementsOf(ids);
     }
 
@@ -124,8 +124,9 @@ class SharedJobsTest extends FleetIncident {
 
         await().untilAsserted(() -> {
             advance(Duration.ofSeconds(1));
-            assertThat(jobs.status(job.id())).extracting(JobStatus::processed, JobStatus::failedAgain)
-                    .containsExactly(3, 1);
+            assertThat(jobs.status(job.id()))
+                    .extracting(JobStatus::processed, JobStatus::failedAgain, JobStatus::inDoubt)
+                    .containsExactly(2, 1, 1);
         });
     }
 
@@ -145,6 +146,21 @@ class SharedJobsTest extends FleetIncident {
 
         assertThat(jobs.status(job.id())).isEqualTo(finished);
         assertThat(bodies("OTHER")).isEqualTo(before);
+    }
+
+    @Test
+    void aKilledServersDeleteIsCompleteOnTheOtherBecauseTheTrashHasItsMarks() throws Exception {
+        stoppedPort("ORDERS");
+        sender.put("BOQ", 70, i -> Sender.text("order " + i));
+        freezeAfter = 20;
+        JobStatus job = second.jobs().start(request(DELETE, EVERYTHING, ""), OPERATOR);
+        await().until(() -> transfers.get() == freezeAfter);
+
+        assertThat(takenOver(job).complete()).isTrue();
+        assertThat(end(jobs.undo(job.id(), OPERATOR))).extracting(JobStatus::done, JobStatus::complete)
+                .containsExactly(70, true);
+        advance(Duration.ofHours(73));
+        await().until(() -> jobs.status(job.id()).keptUntil().isEmpty());
     }
 
     @Test
@@ -215,7 +231,7 @@ class SharedJobsTest extends FleetIncident {
         assertThat(audit(job)).containsAll(ids.subList(0, freezeAfter));
         assertThat(redrive().state()).isIn("RUNNING", "DONE");
         takenOver(job);
-        await().until(this::redrive, new RedriveStatus("", 60, 60, 0, 70, "DONE")::equals);
+        await().until(this::redrive, new RedriveStatus("", 60, 40, 0, 70, "DONE")::equals); // 20 are in doubt
         assertThat(bodies("OTHER")).hasSize(60).doesNotHaveDuplicates().startsWith("order 1");
         assertThat(depth("DLQ")).isEqualTo(10);
         assertThat(audit(job)).as("outcomes, and no announcements").containsExactlyInAnyOrderElementsOf(ids);
@@ -353,9 +369,12 @@ class SharedJobsTest extends FleetIncident {
         return second.messages().page(SEARCH, "", 1, OPERATOR).search().orElseThrow();
     }
 
+    /** Server one must see the lease renewed before it sees it expired, and looks once a second. */
     private JobStatus takenOver(JobStatus job) {
-        await().until(() -> {
-            POSTGRES.sql("update backstop_job set renewed_at = renewed_at - interval '1 hour' where server = 'two'");
+        AtomicInteger turn = new AtomicInteger();
+        await().pollDelay(Duration.ZERO).pollInterval(Duration.ofMillis(1100)).until(() -> {
+            POSTGRES.sql("update backstop_job set renewed_at = current_timestamp - interval '"
+                    + turn.getAndIncrement() % 2 + " hour' where server = 'two'");
             return jobs.status(job.id()).server().equals("one");
         });
         return end(job);

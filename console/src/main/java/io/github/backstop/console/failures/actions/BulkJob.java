@@ -11,15 +11,13 @@ import io.github.backstop.fleet.journal.JournalUnavailableException;
 import io.github.backstop.fleet.ports.PortRefusedException;
 import io.github.backstop.fleet.queues.Action;
 import io.github.backstop.fleet.queues.PortRoute;
-import io.github.backstop.fleet.queues.QueueSession;
-import io.github.backstop.fleet.queues.SessionGroup;
-import io.github.backstop.port.management.Transfer;
 import io.github.backstop.port.management.TransferResult;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
@@ -42,11 +40,11 @@ final class BulkJob implements Runnable {
     private final JobLog log;
     private final JobContext context;
     private final Indexer indexer;
-    private final SessionGroup sessions;
+    private final JobTransfers transfers;
+    private final RefusingTargets refusing;
     private final CompletableFuture<Void> halted = new CompletableFuture<>();
     private final CompletableFuture<Void> suspended = new CompletableFuture<>();
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
-    private final Map<List<String>, PortRoute> routes = new HashMap<>();
     private final Map<List<String>, ResendFollower> followers = new HashMap<>();
     private final RedriveReport report;
     private final boolean continued;
@@ -65,7 +63,8 @@ final class BulkJob implements Runnable {
         progress = new JobProgress(job, from, operator);
         progress.audit(opening);
         report = new RedriveReport(new DeadLetters(context.ports().server()), operator);
-        sessions = new SessionGroup(context.ports(), job.perSecond());
+        transfers = new JobTransfers(job, operator, context.ports());
+        refusing = new RefusingTargets(job);
     }
 
     JobStatus status() {
@@ -89,7 +88,7 @@ final class BulkJob implements Runnable {
     }
 
     boolean awaitEnd(Duration timeout) {
-        return Indexer.await(ended, timeout);
+        return context.threads().await(ended, timeout);
     }
 
     void cancel() {
@@ -105,23 +104,25 @@ final class BulkJob implements Runnable {
 
     private void halt() {
         halted.complete(null);
-        sessions.close();
+        transfers.close();
     }
 
     @Override
     public void run() {
-        try (sessions) {
+        try (transfers) {
             JobState state = attempt();
             report.flush();
             indexer.expire();
-            if (state == JobState.CANCELLED && !cancelled && log instanceof StoredJobLog stored) {
+            boolean interrupted = state == JobState.INTERRUPTED || state == JobState.CANCELLED;
+            if (interrupted && !cancelled && log instanceof StoredJobLog stored) {
                 progress.note("");
-                progress.audit(job.name() + " was interrupted, because its console stopped");
+                progress.audit(job.name() + " was interrupted, because its console "
+                        + (state == JobState.CANCELLED ? "stopped" : "lost touch with the journal"));
                 save(List.of());
                 stored.release();
                 return;
             }
-            progress.end(state, indexer.now());
+            progress.end(interrupted ? JobState.CANCELLED : state, indexer.now());
             save(List.of());
             if (job.action() == Action.REDRIVE) {
                 patiently(() -> log.items(0, 1))
@@ -165,8 +166,8 @@ final class BulkJob implements Runnable {
             if (halted.isDone()) {
                 return JobState.CANCELLED;
             }
-            if (keepsMessages()) {
-                batch = TrashMark.describe(batch, this::session);
+            if (job.keepsMessages()) {
+                batch = TrashMark.describe(batch, transfers::session);
             }
             save(batch);
             state = process(batch);
@@ -174,29 +175,36 @@ final class BulkJob implements Runnable {
         return state;
     }
 
-    private boolean keepsMessages() {
-        return !job.keep().isZero();
-    }
-
+    /** Moves the announced messages. If it leaves some and returns RUNNING, those are announced again. */
     private JobState process(List<JobItem> batch) {
         for (JobItem item : batch) {
+            String refusal = refusing.reason(item).orElse(item.refusal());
             if (item.isMissing()) {
-                progress.gone(item);
+                progress.notFound(item);
                 continue;
-            } else if (!item.refusal().isEmpty()) {
-                progress.refused(item, item.refusal());
+            } else if (!refusal.isEmpty()) {
+                progress.refused(item, refusal);
                 continue;
             }
             if (job.isResend() && !halted.isDone()) {
                 ResendFollower follower = follower(item);
                 follower.lookIfDue();
                 if (follower.verdict().isPresent() || follower.mustWait()) {
-                    return await(follower); // the rest of the batch is announced again afterwards
+                    return await(follower);
                 }
             }
-            QueueSession session = session(item);
-            if (halted.isDone() || !transfer(item, session)) {
+            transfers.session(item); // connecting can take long, so it comes before the checks
+            Optional<String> noRoom = transfers.takeRoom(item);
+            if (halted.isDone()) {
                 return JobState.CANCELLED;
+            } else if (job.destroys() && log.hasLapsed()) {
+                return JobState.INTERRUPTED; // somebody may have seen it end, so only an operator can make it go on
+            } else if (!log.isConfirmed()) {
+                return JobState.RUNNING;
+            }
+            JobState state = noRoom.isEmpty() ? record(item, send(item)) : refuse(item, noRoom.get());
+            if (state != JobState.RUNNING) {
+                return state;
             }
         }
         return JobState.RUNNING;
@@ -207,7 +215,7 @@ final class BulkJob implements Runnable {
         progress.note(follower.note());
         save(List.of());
         while (follower.verdict().isEmpty() && follower.mustWait()) {
-            if (Indexer.await(halted, ResendFollower.POLL)) {
+            if (context.threads().await(halted, ResendFollower.POLL)) {
                 return JobState.CANCELLED;
             }
             follower.lookWhileWaiting();
@@ -221,7 +229,7 @@ final class BulkJob implements Runnable {
         followers.values().forEach(ResendFollower::beginWait);
         try {
             while (followers.values().stream().anyMatch(ResendFollower::expectsNews)
-                    && !Indexer.await(halted, ResendFollower.POLL)) {
+                    && !context.threads().await(halted, ResendFollower.POLL)) {
                 followers.values().forEach(ResendFollower::lookIfDue);
                 saveNews();
             }
@@ -233,66 +241,62 @@ final class BulkJob implements Runnable {
         }
     }
 
-    /** Returns false if the job was halted first. */
-    private boolean transfer(JobItem item, QueueSession session) {
-        TransferResult result;
+    private TransferResult send(JobItem item) {
         try {
-            result = send(item, session);
+            return transfers.send(item);
         } catch (PortRefusedException e) {
-            progress.inDoubt(item);
+            progress.interrupted(item);
             throw new PortRefusedException("Queue " + item.source() + ", message " + item.name() + ": "
                     + e.getMessage());
         }
+    }
+
+    /** Returns RUNNING if the job goes on. */
+    private JobState record(JobItem item, TransferResult result) {
         switch (result.status()) {
-            case DONE -> {
-                progress.done(item);
-                if (job.isResend()) {
-                    follower(item).sent(item);
-                } else if (job.action() == Action.REDRIVE) {
-                    report.redriven(item);
-                }
-                if (!job.dryRun()) {
-                    removeFromIndex(item);
-                    tellPort(item, session);
-                }
-            }
+            case DONE -> done(item);
             case GONE -> {
-                if (progress.gone(item) && job.isResend()) {
-                    follower(item).adopt(item);
+                if (progress.mayHaveBeenTouched(item) && transfers.isInTrash(item)) {
+                    progress.done(item);
+                } else {
+                    progress.notFound(item);
                 }
                 removeFromIndex(item);
             }
-            case REFUSED -> progress.refused(item,
-                    keepsMessages() ? TrashQueues.withCure(item.target(), result.reason()) : result.reason());
+            case REFUSED -> {
+                return refuse(item, result.reason());
+            }
             case CANCELLED -> {
-                return false;
+                return JobState.CANCELLED;
             }
         }
-        return true;
+        return JobState.RUNNING;
     }
 
-    private TransferResult send(JobItem item, QueueSession session) {
-        Transfer transfer = item.transfer(job.action(), job.dryRun(), progress.operator());
-        if (job.action() == Action.UNDO && item.descriptor().isPresent()) {
-            return session.trash().moveAs(transfer, item.descriptor().get());
-        } else if (!keepsMessages() || item.target().isEmpty()) { // 0.13.0 had no target behind a wrapped adapter
-            return session.transfer(transfer);
+    private void done(JobItem item) {
+        progress.done(item);
+        if (job.isResend()) {
+            follower(item).sent(item);
+        } else if (job.action() == Action.REDRIVE) {
+            report.redriven(item);
         }
-        return item.descriptor().isPresent() ? session.trash().moveAs(transfer, TrashMark.of(job.id(), item))
-                : new TransferResult(TransferResult.Status.GONE, "");
+        if (!job.dryRun()) {
+            removeFromIndex(item);
+            transfers.tellPort(item);
+        }
     }
 
-    /** The port may wait at this message, and its page says what has become of the one that stopped it. */
-    private void tellPort(JobItem item, QueueSession session) {
-        if (job.total() > 1) {
-            return;
+    private JobState refuse(JobItem item, String reason) {
+        String why = job.keepsMessages() ? TrashQueues.withCure(item.target(), reason) : reason;
+        int next = item.number() + 1;
+        if (next == job.total() || !refusing.isTargetsFault(item, reason)
+                || refusing.giveUp(item, why, () -> patiently(() -> log.targets(next)))) {
+            progress.refused(item, why);
+            return JobState.RUNNING;
         }
-        String input = route(item).input();
-        if (job.action() == Action.DELETE && item.source().equals(input)) {
-            session.noteHandled(item.messageId(), "was deleted from queue " + input, progress.operator());
-        } else if (job.action() == Action.UNDO && item.target().equals(input)) {
-            session.noteHandled(item.messageId(), "was brought back to the end of queue " + input, progress.operator());
-        }
+        progress.endAt(item, why);
+        progress.note("The job has ended at a refusal, and has left its other messages untouched.");
+        return JobState.FAILED;
     }
 
     private void removeFromIndex(JobItem item) {
@@ -300,19 +304,11 @@ final class BulkJob implements Runnable {
         index.numberOf(item.queueKey(), item.name()).ifPresent(index::remove);
     }
 
-    private QueueSession session(JobItem item) {
-        return sessions.of(route(item));
-    }
-
-    private PortRoute route(JobItem item) {
-        return routes.computeIfAbsent(List.of(item.actor(), item.queueKey()),
-                any -> context.ports().route(item.actor(), item.queueKey()));
-    }
-
     private ResendFollower follower(JobItem item) {
-        return followers.computeIfAbsent(List.of(item.target(), route(item).sessionKey()), any ->
-                new ResendFollower(item.target(), progress, new ResendEvidence(item, route(item).wrapped(),
-                        session(item), job.started(), context), indexer::now));
+        PortRoute route = transfers.route(item);
+        return followers.computeIfAbsent(List.of(item.target(), route.sessionKey()), any ->
+                new ResendFollower(item.target(), progress, new ResendEvidence(item, route.wrapped(),
+                        transfers.session(item), job.started(), context), indexer::now, context.threads()::nanos));
     }
 
     private void saveNews() {
@@ -339,7 +335,7 @@ final class BulkJob implements Runnable {
                 if (first) {
                     JobMessage.WAITING.log(job.id(), down.sentence().whole());
                 }
-                if (Indexer.await(suspended, RETRY) || Thread.currentThread().isInterrupted()) {
+                if (context.threads().await(suspended, RETRY) || Thread.currentThread().isInterrupted()) {
                     throw new LeaseLostException();
                 }
             }

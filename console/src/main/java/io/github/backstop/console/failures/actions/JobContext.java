@@ -6,5 +6,5 @@ import io.github.backstop.fleet.journal.Journal;
 import io.github.backstop.fleet.queues.PortDirectory;
 
 /** What every job of a server works with. */
-record JobContext(Indexer indexer, PortDirectory ports, Journal journal) {
+record JobContext(Indexer indexer, PortDirectory ports, Journal journal, JobThreads threads) {
 }

@@ -87,6 +87,15 @@ record JobDefinition(String id, Action action, boolean dryRun, String operator, 
         return action == Action.RESEND && !dryRun;
     }
 
+    boolean keepsMessages() {
+        return !keep.isZero();
+    }
+
+    /** Returns whether nothing can bring its messages back: a permanent delete or a purge. */
+    boolean destroys() {
+        return action == Action.DELETE && !dryRun && keep.isZero();
+    }
+
     String name() {
         return action.name().toLowerCase(Locale.ROOT) + (dryRun ? " (dry run)" : "");
     }
@@ -96,20 +105,23 @@ record JobDefinition(String id, Action action, boolean dryRun, String operator, 
         return (action == Action.UNDO ? "an " : "a ") + name();
     }
 
+    /** @param stored whether the job can be resumed if it ends early */
     JobStatus status(JobPosition at, Instant saved, String server, boolean stored) {
-        return status(at, saved, server, stored, "", false);
+        return status(at, saved, server, stored, "", at.mayHaveMoved() > 0);
     }
 
-    /** @param undone whether the job {@code undoneBy} is under way, or has brought every message back */
-    JobStatus status(JobPosition at, Instant saved, String server, boolean stored, String undoneBy, boolean undone) {
-        boolean unfinished = at.state() != JobState.RUNNING && at.done() + at.gone() + at.refused() < total;
+    /** @param undoable whether a delete may have messages on the trash queue that no other job is taking */
+    JobStatus status(JobPosition at, Instant saved, String server, boolean stored, String undoneBy, boolean undoable) {
+        boolean running = at.state() == JobState.RUNNING;
+        boolean unfinished = !running && at.state() != JobState.DONE && at.next() < total;
         boolean complete = at.state() == JobState.DONE && at.done() == total && leftOut.isEmpty();
         String note = (leftOut + ' ' + at.note()).strip();
         return new JobStatus(id, action, dryRun, operator, at.state(), total, at.done(), at.gone(), at.refused(),
                 targets, note, started, at.ended(), at.processed(), at.failedAgain(),
                 isResend() ? at.done() - at.processed() - at.failedAgain() : 0, server, ports,
                 stored && (unfinished || at.state() == JobState.INTERRUPTED),
-                at.keptUntil().filter(until -> action == Action.DELETE && !undone), at.keptUntil(), undoneBy,
-                complete, code, isResend() ? Optional.of(saved) : Optional.empty());
+                at.keptUntil().filter(until -> action == Action.DELETE && undoable), at.keptUntil(), undoneBy,
+                complete, code, isResend() ? Optional.of(saved) : Optional.empty(),
+                running || dryRun ? at.inDoubt() : at.allInDoubt());
     }
 }

@@ -6,7 +6,9 @@ import io.github.backstop.fleet.journal.MessageKey;
 import io.github.backstop.fleet.queues.Action;
 import io.github.backstop.port.management.Descriptor;
 import io.github.backstop.port.management.Transfer;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /**
  * One message of a job, with all that a server needs to act on it.
@@ -33,7 +35,7 @@ record JobItem(int number, String name, String messageId, String fingerprint, St
     }
 
     /** What became of an item. The last two follow DONE in a resend. */
-    enum Outcome { DONE, GONE, REFUSED, PROCESSED, FAILED_AGAIN }
+    enum Outcome { DONE, GONE, REFUSED, IN_DOUBT, PROCESSED, FAILED_AGAIN }
 
     /** Stands for a message that left the index between the selection and the making of its item. */
     static JobItem missing(int number) {
@@ -64,7 +66,12 @@ record JobItem(int number, String name, String messageId, String fingerprint, St
                 seen, Optional.of(found));
     }
 
-    JobItem numbered(int place) {
+    /** Makes these items those of a new job. */
+    static List<JobItem> numbered(List<JobItem> items) {
+        return IntStream.range(0, items.size()).mapToObj(number -> items.get(number).numbered(number)).toList();
+    }
+
+    private JobItem numbered(int place) {
         return new JobItem(place, name, messageId, fingerprint, port, actor, queueKey, queue, source, target, refusal,
                 seen, descriptor);
     }

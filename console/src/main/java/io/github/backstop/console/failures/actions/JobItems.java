@@ -75,6 +75,11 @@ final class JobItems {
                 + "and target <> ''", row -> row.getString(1), job, actor);
     }
 
+    static List<String> targetsFrom(Connection connection, String job, int from) throws SQLException {
+        return Sql.query(connection, "select distinct target from backstop_job_item where job = ? and item >= ? "
+                + "and target <> ''", row -> row.getString(1), job, from);
+    }
+
     static boolean areKeptOn(Connection connection, String queue) throws SQLException {
         return !Sql.query(connection, "select 1 from backstop_job j where kept_until is not null and exists (select 1 "
                 + "from backstop_job_item i where i.job = j.id and i.target = ?) limit 1", row -> true,

@@ -12,6 +12,9 @@ final class JobMessage {
                     + "cannot be resumed");
     static final LogMessage TRASH_NOT_EMPTIED = LogMessage.ofConsole("BSTP2603W",
             "console: the messages that job %s deleted are still on the trash queue: %s");
+    static final LogMessage NOT_BROUGHT_BACK = LogMessage.ofConsole("BSTP2604W",
+            "console: an undo of job %s has left %s on the trash queue %s. Nothing purges such messages. "
+                    + "Repeat the undo with: backstop job-undo %s");
 
     private JobMessage() {
     }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.console.failures.actions;
 
+import io.github.backstop.common.log.Counted;
 import io.github.backstop.console.failures.JobState;
 import io.github.backstop.fleet.journal.OperatorAction;
 import java.time.Instant;
@@ -10,9 +11,13 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The counters and the audit of one run of a job, between its checkpoints. Only the job's thread uses it. */
 final class JobProgress {
+    private static final String MAY_HAVE_BEEN = "interrupted; may or may not have been ";
+
     private record Heading(String port, String text) {
     }
 
@@ -25,6 +30,7 @@ final class JobProgress {
     private int done;
     private int gone;
     private int refused;
+    private int inDoubt;
     private int processed;
     private int failedAgain;
     private int next;
@@ -42,7 +48,8 @@ final class JobProgress {
         this.operator = operator;
         done = from.done();
         gone = from.gone();
-        refused = from.refused();
+        inDoubt = from.inDoubt();
+        refused = Math.min(from.refused(), from.next() - done - gone - inDoubt); // one that ended a run is tried again
         processed = from.processed();
         failedAgain = from.failedAgain();
         lastRefusal = from.lastRefusal();
@@ -69,29 +76,37 @@ final class JobProgress {
         finish(item, JobItem.Outcome.DONE);
     }
 
-    /** Returns true if it counts as done: it left its queue after an earlier run had announced it. */
-    boolean gone(JobItem item) {
-        boolean ours = item.number() < doubtUntil && !item.isMissing();
-        if (ours) {
-            done++;
-            audit(item, "gone after an interruption; presumably ");
+    boolean mayHaveBeenTouched(JobItem item) {
+        return item.number() < doubtUntil && !item.isMissing();
+    }
+
+    /** A message that an earlier run still has locked looks the same as one that it has moved. */
+    void notFound(JobItem item) {
+        if (mayHaveBeenTouched(item)) {
+            inDoubt++;
+            audit(item, MAY_HAVE_BEEN);
+            finish(item, JobItem.Outcome.IN_DOUBT);
         } else {
             gone++;
+            finish(item, JobItem.Outcome.GONE);
         }
-        finish(item, ours ? JobItem.Outcome.DONE : JobItem.Outcome.GONE);
-        return ours;
     }
 
     void refused(JobItem item, String why) {
-        refused++;
-        lastRefusal = why;
-        refusal = "Message " + item.name() + " was refused: " + why;
+        endAt(item, why);
         finish(item, JobItem.Outcome.REFUSED);
     }
 
+    /** Counts a refusal that ends this run. The next one begins with the same message. */
+    void endAt(JobItem item, String why) {
+        refused++;
+        lastRefusal = why;
+        refusal = "Message " + item.name() + " was refused: " + why;
+    }
+
     /** If only the reply to the commit was lost, the message has moved. */
-    void inDoubt(JobItem item) {
-        audit(item, "interrupted; may or may not have been ");
+    void interrupted(JobItem item) {
+        audit(item, MAY_HAVE_BEEN);
         doubtUntil = Math.max(doubtUntil, item.number() + 1);
     }
 
@@ -138,8 +153,8 @@ final class JobProgress {
     void end(JobState how, Instant now) {
         state = how;
         ended = Optional.of(now);
-        audit("%s ended as %s: %d of %d done, %d gone, %d refused. %s"
-                .formatted(job.name(), how, done, job.total(), gone, refused, note).strip());
+        audit("%s ended as %s: %d of %d done, %d gone, %d refused%s. %s".formatted(job.name(), how, done, job.total(),
+                gone, refused, inDoubt == 0 ? "" : ", " + inDoubt + " in doubt", note).strip());
     }
 
     /** Returns what has happened since the last call, and announces the items that come next. */
@@ -148,15 +163,21 @@ final class JobProgress {
         coming.stream().filter(item -> item.refusal().isEmpty() && !item.isMissing())
                 .forEach(item -> collect(announced, item, "about to be "));
         int announcedUntil = Math.max(doubtUntil, next + coming.size());
-        boolean keeps = !job.keep().isZero() && announcedUntil > 0;
-        Checkpoint checkpoint = new Checkpoint(++revision, new JobPosition(state, done, gone, refused, processed,
-                failedAgain, (note + ' ' + refusal).strip(), lastRefusal, ended,
+        boolean keeps = job.keepsMessages() && announcedUntil > 0;
+        Checkpoint checkpoint = new Checkpoint(++revision, new JobPosition(state, done, gone, refused, inDoubt,
+                processed, failedAgain, notes(), lastRefusal, ended,
                 keeps ? Optional.of(now.plus(job.keep())) : Optional.empty(), next, announcedUntil, seen),
                 Map.copyOf(outcomes), actions(audit), actions(announced),
                 coming.stream().filter(item -> keeps && item.descriptor().isPresent()).toList());
         outcomes.clear();
         audit.clear();
         return checkpoint;
+    }
+
+    private String notes() {
+        String doubt = inDoubt == 0 ? "" : "After an interruption, " + Counted.messages(inDoubt) + " could not be "
+                + "found. The job may have handled such a message, or it may be locked and return to its queue.";
+        return Stream.of(doubt, note, refusal).filter(text -> !text.isEmpty()).collect(Collectors.joining(" "));
     }
 
     private List<OperatorAction> actions(Map<Heading, List<String>> entries) {

@@ -99,7 +99,7 @@ final class KeptOriginal {
     }
 
     private JobPosition position(boolean done) {
-        return new JobPosition(done ? JobState.DONE : JobState.FAILED, done ? 1 : 0, 0, done ? 0 : 1, 0, 0,
+        return new JobPosition(done ? JobState.DONE : JobState.FAILED, done ? 1 : 0, 0, 0, done ? 0 : 1, 0, 0,
                 done ? "" : IN_DOUBT, "", Optional.of(job.started()), Optional.of(job.started().plus(job.keep())), 1, 1,
                 0);
     }

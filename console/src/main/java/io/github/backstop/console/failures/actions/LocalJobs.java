@@ -9,7 +9,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.Executor;
 
 /** The jobs that this server runs, and the recent ones that are not stored. Guarded by this. */
 final class LocalJobs {
@@ -19,13 +18,11 @@ final class LocalJobs {
     private static final Duration PATIENCE = Duration.ofSeconds(20);
 
     private final JobContext context;
-    private final Executor threads;
     private final Map<String, BulkJob> jobs = new LinkedHashMap<>();
     private boolean closed;
 
-    LocalJobs(JobContext context, Executor threads) {
+    LocalJobs(JobContext context) {
         this.context = context;
-        this.threads = threads;
     }
 
     synchronized boolean hasRoom() {
@@ -36,6 +33,16 @@ final class LocalJobs {
         if (!hasRoom()) {
             throw new PortRefusedException(MAX_RUNNING + " jobs are running. Wait, or cancel one.");
         }
+    }
+
+    /** Makes sure that this server reaches the job's ports, if need be through another. */
+    void requirePorts(JobDefinition job) {
+        List<String> missing = job.actors().stream().filter(port -> !context.ports().isReachable(port)).toList();
+        if (!missing.isEmpty()) {
+            throw new PortRefusedException("No server that answers has the port " + String.join(", ", missing)
+                    + ", which the job needs.");
+        }
+        job.actors().forEach(context.ports().borrowed()::borrow);
     }
 
     /** Returns the ports that the job needs and this server lacks. */
@@ -82,7 +89,7 @@ final class LocalJobs {
         if (closed) {
             job.suspend();
         }
-        threads.execute(() -> {
+        context.threads().execute(() -> {
             try {
                 job.run();
             } finally {

@@ -4,6 +4,8 @@ package io.github.backstop.console.failures.actions;
 import io.github.backstop.console.failures.JobState;
 import io.github.backstop.fleet.journal.Journal;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /** For a job that starts while the database is down. Only this server knows it, and its log holds the announcements. */
 final class MemoryJobLog implements JobLog {
@@ -23,6 +25,22 @@ final class MemoryJobLog implements JobLog {
     @Override
     public List<JobItem> unsettled(int most) {
         return List.of();
+    }
+
+    @Override
+    public Set<String> targets(int from) {
+        return items.subList(from, items.size()).stream().map(JobItem::target).filter(target -> !target.isEmpty())
+                .collect(Collectors.toSet());
+    }
+
+    @Override
+    public boolean isConfirmed() {
+        return true;
+    }
+
+    @Override
+    public boolean hasLapsed() {
+        return false;
     }
 
     @Override

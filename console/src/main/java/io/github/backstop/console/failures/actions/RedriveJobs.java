@@ -72,7 +72,7 @@ final class RedriveJobs implements RedriveJobsMXBean, AutoCloseable {
     public Progress last(String port) {
         return find(port).map(last -> new Progress(
                 (last.at().state() == JobState.INTERRUPTED ? JobState.FAILED : last.at().state()).name(),
-                last.at().seen(), last.at().next(), last.at().done(), last.at().refused(), last.at().lastRefusal(),
+                last.at().seen(), last.at().handled(), last.at().done(), last.at().refused(), last.at().lastRefusal(),
                 last.job().started().toEpochMilli())).orElse(null);
     }
 

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
 /**
@@ -40,6 +41,7 @@ final class ResendFollower {
     private final ResendEvidence evidence;
     private final TargetPorts consumers;
     private final InstantSource clock;
+    private final LongSupplier nanos;
     private final boolean mayStop;
     private final Set<JobItem> waiting = new LinkedHashSet<>();
     /** With the time at which each was first missed on the target. */
@@ -56,7 +58,7 @@ final class ResendFollower {
     private int failedCount;
     private Phase phase = Phase.SENDING;
     private Instant lastNews;
-    private long nextLook = System.nanoTime();
+    private long nextLook;
     private Optional<String> verdict = Optional.empty();
 
     private enum Phase {
@@ -69,11 +71,14 @@ final class ResendFollower {
         UNCHECKED
     }
 
-    ResendFollower(String target, JobProgress progress, ResendEvidence evidence, InstantSource clock) {
+    ResendFollower(String target, JobProgress progress, ResendEvidence evidence, InstantSource clock,
+            LongSupplier nanos) {
         this.target = target;
         this.progress = progress;
         this.evidence = evidence;
         this.clock = clock;
+        this.nanos = nanos;
+        nextLook = nanos.getAsLong();
         consumers = evidence.consumers();
         mayStop = progress.job().targets().getOrDefault(target, 0) > TRIAL;
         lastNews = clock.instant();
@@ -137,10 +142,10 @@ final class ResendFollower {
 
     /** Spends at most a fifth of the job's time on looking. */
     void lookIfDue() {
-        long start = System.nanoTime();
+        long start = nanos.getAsLong();
         if (start - nextLook >= 0) {
             look();
-            nextLook = start + POLL.toNanos() + (System.nanoTime() - start) * REST_FACTOR;
+            nextLook = start + POLL.toNanos() + (nanos.getAsLong() - start) * REST_FACTOR;
         }
     }
 

@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -27,26 +28,65 @@ final class StoredJobs {
     static final Duration LEASE = Duration.ofSeconds(15);
 
     /** Longer than the lease, so that a job which another server takes over is never shown as interrupted. */
-    private static final Duration ABANDONED = LEASE.plusSeconds(5);
+    static final Duration ABANDONED = LEASE.plusSeconds(5);
     private static final String EXPIRED = "(state = 'RUNNING' and renewed_at <= " + Sql.ago(LEASE) + ")";
-    private static final String SELECT = "select j.*, " + EXPIRED + " as expired, renewed_at <= " + Sql.ago(ABANDONED)
-            + " as abandoned, exists (select 1 from backstop_job u where u.id = j.undone_by "
-            + "and (u.state = 'RUNNING' or u.done = u.total)) as undone from backstop_job j ";
+    private static final String FOLLOW_UPS = " from backstop_job_followup f join backstop_job u on u.id = f.job "
+            + "where f.kept_job = j.id";
+    /** An undo of 0.14.0 is no follow-up, and is known only by undone_by. */
+    private static final String SELECT = "select j.*, current_timestamp as read_at, "
+            + "exists (select 1 from backstop_job_followup f where f.job = j.id) as follows, "
+            + "(select count(*)" + FOLLOW_UPS + ") as follow_ups, "
+            + "(select max(u.renewed_at)" + FOLLOW_UPS + " and u.state = 'RUNNING') as followed_at, "
+            + "coalesce((select sum(u.done)" + FOLLOW_UPS + "), "
+            + "(select u.done from backstop_job u where u.id = j.undone_by), 0) as taken_out from backstop_job j ";
     /** Ends each element of a list in a column. No queue or port has it in its name. */
     private static final String END = "\u001f";
 
     /**
+     * What undos and purges have done with a job's messages.
+     *
+     * @param undoneBy the latest undo of all its messages; usually empty
+     * @param takenOut the messages that they are known to have taken off the trash queue
+     */
+    record FollowUps(int count, boolean running, String undoneBy, int takenOut) {
+    }
+
+    /**
      * @param operator who started or last resumed it
-     * @param undone   whether the job {@code undoneBy} is under way, or has brought every message back
+     * @param readAt   by the database's clock, as are {@code renewed} and the time of the purge
      */
     record Job(JobDefinition definition, JobPosition position, String operator, String server, Instant renewed,
-            boolean expired, boolean cancelled, String undoneBy, boolean undone) {
+            Instant readAt, boolean cancelled, boolean isPurge, FollowUps followUps) {
         String id() {
             return definition.id();
         }
 
+        Duration sinceRenewal() {
+            return Duration.between(renewed, readAt);
+        }
+
+        boolean isDue() {
+            return position.keptUntil().filter(until -> !until.isAfter(readAt)).isPresent();
+        }
+
+        boolean isUndone() {
+            return !followUps.undoneBy().isEmpty();
+        }
+
+        /** Returns whether it is running, or an undo or a purge of it is. */
+        boolean isBusy() {
+            return position.state() == JobState.RUNNING || followUps.running();
+        }
+
+        /** Returns the most that it can have on the trash queue, where a locked message cannot be seen. */
+        int mayKeep() {
+            return position.mayHaveMoved() - followUps.takenOut();
+        }
+
+        /** A purge is not resumed, because a new one first checks what is due. */
         JobStatus status() {
-            return definition.status(position, renewed, server, true, undoneBy, undone);
+            return definition.status(position, renewed, server, !isPurge && !isUndone(), followUps.undoneBy(),
+                    mayKeep() > 0 && !followUps.running());
         }
     }
 
@@ -55,9 +95,16 @@ final class StoredJobs {
     }
 
     private final SharedDatabase database;
+    private final LongSupplier nanos;
 
     StoredJobs(SharedDatabase database) {
+        this(database, System::nanoTime);
+    }
+
+    /** @param nanos measures the age of this server's leases */
+    StoredJobs(SharedDatabase database, LongSupplier nanos) {
         this.database = database;
+        this.nanos = nanos;
     }
 
     boolean isAvailable() {
@@ -89,15 +136,7 @@ final class StoredJobs {
                 join(job.targets().entrySet().stream().map(target -> target.getValue() + " " + target.getKey())),
                 join(job.ports().stream()), join(job.actors().stream()), job.started(), owner, database.serverName(),
                 start.seen(), job.leftOut(), job.code());
-        return new StoredJobLog(database, job.id(), owner, false);
-    }
-
-    /** Returns empty if another request has started an undo since the delete was read. */
-    Optional<StoredJobLog> createUndo(Job delete, JobDefinition undo, JobPosition start, List<JobItem> items) {
-        return database.transaction(connection -> delete.undone() || Sql.update(connection,
-                "update backstop_job set undone_by = ? where id = ? and undone_by = ?", undo.id(), delete.id(),
-                delete.undoneBy()) == 0 ? Optional.empty()
-                : Optional.of(create(connection, undo, start, items)));
+        return new StoredJobLog(database, job.id(), owner, false, nanos);
     }
 
     /** Removes a job that has done nothing. */
@@ -125,7 +164,7 @@ final class StoredJobs {
         return database.transaction(connection -> find(connection, id));
     }
 
-    private static Optional<Job> find(Connection connection, String id) throws SQLException {
+    static Optional<Job> find(Connection connection, String id) throws SQLException {
         return Sql.query(connection, SELECT + "where id = ?", StoredJobs::read, id).stream().findFirst();
     }
 
@@ -159,11 +198,10 @@ final class StoredJobs {
         return claim(job, "", EXPIRED);
     }
 
-    /** Returns empty if the job runs or is done. */
+    /** Returns empty if the job runs, is done or has been undone. */
     Optional<Claim> resume(JobDefinition job, String operator) {
-        return claim(job, "state = 'RUNNING', ended_at = null, cancelled = false, undone_by = '', "
-                + "acting_operator = ?, ",
-                "(state not in ('RUNNING', 'DONE') or " + EXPIRED + ")", operator);
+        return claim(job, "state = 'RUNNING', ended_at = null, cancelled = false, acting_operator = ?, ",
+                "undone_by = '' and (state not in ('RUNNING', 'DONE') or " + EXPIRED + ")", operator);
     }
 
     /**
@@ -175,9 +213,10 @@ final class StoredJobs {
         String update = "update backstop_job set " + changes + "owner = ?, server = ?, renewed_at = current_timestamp, "
                 + "revision = 0, audit_mark = null, note = '' where id = ? and " + condition;
         Object[] all = Stream.concat(Stream.of(values), Stream.of(owner, database.serverName(), job.id())).toArray();
+        StoredJobLog log = new StoredJobLog(database, job.id(), owner, true, nanos);
         return database.transaction(connection -> isOnlyRedrive(connection, job)
                 && Sql.update(connection, update, all) > 0 ? find(connection, job.id()) : Optional.<Job>empty())
-                .map(claimed -> new Claim(claimed, new StoredJobLog(database, job.id(), owner, true)));
+                .map(claimed -> new Claim(claimed, log));
     }
 
     /** Ends a job that nobody runs, or else asks its server to. */
@@ -188,21 +227,18 @@ final class StoredJobs {
                         id) > 0);
     }
 
-    /** Returns false if another server has done so, or the job was resumed. */
-    boolean stopKeeping(Connection connection, Job job) throws SQLException {
-        return Sql.update(connection, "update backstop_job set kept_until = null where id = ? and kept_until = ?",
-                job.id(), job.position().keptUntil().orElseThrow()) > 0;
-    }
-
     /** Removes old jobs, and the items that no resume, undo or follow-up will read. */
-    void prune(Instant now) {
-        String old = "kept_until is null and started_at < ? and renewed_at < " + Sql.ago(ABANDONED);
+    void prune() {
+        String old = "kept_until is null and renewed_at < " + Sql.ago(database.retention()) + " and id not in (select "
+                + "f.job from backstop_job_followup f join backstop_job k on k.id = f.kept_job "
+                + "where k.kept_until is not null)";
         String finished = "kept_until is null and state = 'DONE' and renewed_at < " + Sql.ago(Duration.ofHours(1));
-        Instant oldest = now.minus(database.retention());
         database.exclusively(connection -> {
             Sql.update(connection, "delete from backstop_job_item where job in (select id from backstop_job where ("
-                    + old + ") or (" + finished + "))", oldest);
-            return Sql.update(connection, "delete from backstop_job where " + old, oldest);
+                    + old + ") or (" + finished + "))");
+            Sql.update(connection, "delete from backstop_job where " + old);
+            return Sql.update(connection, "delete from backstop_job_followup f "
+                    + "where not exists (select 1 from backstop_job j where j.id = f.job)");
         });
     }
 
@@ -217,17 +253,21 @@ final class StoredJobs {
                 Duration.ofSeconds(row.getLong("keep_seconds")), row.getInt("total"), targets,
                 split(row.getString("ports")), split(row.getString("actors")),
                 Sql.instant(row, "started_at").orElseThrow(), row.getString("left_out"), row.getString("code"));
-        boolean expired = row.getBoolean("expired");
+        Instant readAt = Sql.instant(row, "read_at").orElseThrow();
+        Instant renewed = Sql.instant(row, "renewed_at").orElseThrow();
+        Instant abandonedUntil = readAt.minus(ABANDONED);
+        JobState state = JobState.valueOf(row.getString("state"));
         JobPosition position = new JobPosition(
-                expired && row.getBoolean("abandoned") ? JobState.INTERRUPTED
-                        : JobState.valueOf(row.getString("state")),
-                row.getInt("done"), row.getInt("gone"), row.getInt("refused"), row.getInt("processed"),
-                row.getInt("failed_again"), row.getString("note"), row.getString("last_refusal"),
-                Sql.instant(row, "ended_at"), Sql.instant(row, "kept_until"), row.getInt("next_item"),
-                row.getInt("announced_until"), row.getInt("seen"));
-        return new Job(definition, position, row.getString("acting_operator"), row.getString("server"),
-                Sql.instant(row, "renewed_at").orElseThrow(), expired, row.getBoolean("cancelled"),
-                row.getString("undone_by"), row.getBoolean("undone"));
+                state == JobState.RUNNING && !renewed.isAfter(abandonedUntil) ? JobState.INTERRUPTED : state,
+                row.getInt("done"), row.getInt("gone"), row.getInt("refused"), row.getInt("in_doubt"),
+                row.getInt("processed"), row.getInt("failed_again"), row.getString("note"),
+                row.getString("last_refusal"), Sql.instant(row, "ended_at"), Sql.instant(row, "kept_until"),
+                row.getInt("next_item"), row.getInt("announced_until"), row.getInt("seen"));
+        FollowUps followUps = new FollowUps(row.getInt("follow_ups"),
+                Sql.instant(row, "followed_at").filter(abandonedUntil::isBefore).isPresent(),
+                row.getString("undone_by"), row.getInt("taken_out"));
+        return new Job(definition, position, row.getString("acting_operator"), row.getString("server"), renewed, readAt,
+                row.getBoolean("cancelled"), row.getBoolean("follows") && definition.destroys(), followUps);
     }
 
     private static String join(Stream<String> elements) {

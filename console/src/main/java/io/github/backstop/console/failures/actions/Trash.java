@@ -18,7 +18,6 @@ import java.util.NoSuchElementException;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 
 /** Finds the messages that a job has put on trash queues, and no others. */
 final class Trash {
@@ -34,14 +33,14 @@ final class Trash {
         unmarked = new UnmarkedTrash(ports, database);
     }
 
-    /** Returns the items of the job that brings them back. */
+    /** Returns the items that bring them back, with the numbers that they have in this job. */
     List<JobItem> toRestore(StoredJobs.Job job) {
         List<JobItem> items = marked(job.id(), JobItem::source);
         if (!unmarked.trashed(job.id()).isEmpty()) {
             items.addAll(unmarked.toRestore(job.id(), others(job, any -> true),
                     others(job, other -> other.definition().started().isAfter(job.definition().started()))));
         }
-        return numbered(items);
+        return items;
     }
 
     /** Returns the items of their final delete. */
@@ -50,7 +49,7 @@ final class Trash {
         if (!unmarked.trashed(job.id()).isEmpty()) {
             items.addAll(unmarked.toPurge(job.id(), others(job, other -> keptUntil(other).isAfter(keptUntil(job)))));
         }
-        return numbered(items);
+        return items;
     }
 
     /** Returns where the original of an edit is. */
@@ -70,10 +69,6 @@ final class Trash {
     private List<String> others(StoredJobs.Job job, Predicate<StoredJobs.Job> wanted) {
         return stored.kept().stream().filter(wanted).map(StoredJobs.Job::id).filter(id -> !id.equals(job.id()))
                 .toList();
-    }
-
-    private static List<JobItem> numbered(List<JobItem> items) {
-        return IntStream.range(0, items.size()).mapToObj(number -> items.get(number).numbered(number)).toList();
     }
 
     /** Asks for each MsgId, so other jobs' messages cost nothing. The mark decides, whatever the job has recorded. */

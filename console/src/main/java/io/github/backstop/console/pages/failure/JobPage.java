@@ -88,7 +88,7 @@ public record JobPage(Visit visit, JobStatus status, List<NewFailures> newFailur
     }
 
     public int handled() {
-        return status.done() + status.gone() + status.refused();
+        return status.done() + status.gone() + status.refused() + status.inDoubt();
     }
 
     public boolean isRunning() {
@@ -100,7 +100,7 @@ public record JobPage(Visit visit, JobStatus status, List<NewFailures> newFailur
     }
 
     public boolean mayUndo() {
-        return !isRunning() && status.undoUntil().filter(Instant.now()::isBefore).isPresent();
+        return !isRunning() && status.undoUntil().isPresent();
     }
 
     public boolean keepsOriginal() {

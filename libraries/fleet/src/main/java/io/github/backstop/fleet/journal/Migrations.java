@@ -56,6 +56,7 @@ record Migrations(List<String> versions) {
             new Column("backstop_job", "undone_by", "varchar not null default ''"),
             new Column("backstop_job", "left_out", "varchar not null default ''"),
             new Column("backstop_job", "code", "varchar not null default ''"),
+            new Column("backstop_job", "in_doubt", "integer not null default 0"),
             new Column("backstop_job_item", "descriptor", "varchar not null default ''"),
             new Column("backstop_job_item", "seen", "integer not null default 0"));
 

@@ -25,6 +25,7 @@ create table if not exists backstop_job (
     done            integer not null default 0,
     gone            integer not null default 0,
     refused         integer not null default 0,
+    in_doubt        integer not null default 0,
     processed       integer not null default 0,
     failed_again    integer not null default 0,
     note            varchar not null default '',
@@ -62,6 +63,15 @@ create table if not exists backstop_job_item (
     -- Report, Expiry and Feedback, as the message had them before it went to the trash
     descriptor  varchar not null default '',
     primary key (job, item)
+);
+
+-- The undos and purges that take the messages of a delete or an edit off the trash queue.
+create table if not exists backstop_job_followup (
+    kept_job varchar not null,
+    job      varchar not null unique,
+    -- the one item that an undo is for; null for all
+    item     integer,
+    primary key (kept_job, job)
 );
 
 -- The messages that a confirmation page counted, as 8 bytes each.

@@ -1,0 +1,230 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.console.failures.actions;
+
+import static io.github.backstop.console.failures.actions.SimulatedQueueManager.BACKOUT;
+import static io.github.backstop.console.failures.actions.SimulatedQueueManager.INPUT;
+import static io.github.backstop.console.failures.actions.SimulatedQueueManager.OTHER;
+
+import io.github.backstop.console.failures.BulkJobs;
+import io.github.backstop.console.failures.JobRequest;
+import io.github.backstop.console.failures.JobState;
+import io.github.backstop.console.failures.JobStatus;
+import io.github.backstop.console.failures.MessageQuery;
+import io.github.backstop.console.failures.QueueRange;
+import io.github.backstop.console.failures.Requester;
+import io.github.backstop.console.failures.Selection;
+import io.github.backstop.console.failures.actions.JobLedger.Request;
+import io.github.backstop.console.text.InvalidRequestException;
+import io.github.backstop.console.text.RefusedRequestException;
+import io.github.backstop.fleet.journal.JournalUnavailableException;
+import io.github.backstop.fleet.journal.SimulatedDatabase;
+import io.github.backstop.fleet.ports.PortRefusedException;
+import io.github.backstop.fleet.queues.Action;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.NoSuchElementException;
+import java.util.Optional;
+import java.util.Random;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+
+/**
+ * One history of two servers that share a journal and a queue manager. Operators start, cancel, resume and undo jobs
+ * while {@link Faults} strike. Then everything heals, and the trash must become empty. The {@link JobLedger} judges.
+ */
+final class JobSimulation {
+    private static final Selection EVERYTHING = new Selection.Matching(MessageQuery.ALL, Optional.empty());
+    private static final Duration PAST_THE_PURGE = Duration.ofHours(73);
+    private static final Duration PAST_A_LEASE = Duration.ofSeconds(25);
+
+    /** What the simulated parts share. */
+    record World(Random random, VirtualTime time, SimulatedQueueManager queues, Faults faults, JobLedger ledger) {
+    }
+
+    /** What outlives a seed. The observer has no faults. */
+    record Stage(SimulatedDatabase database, List<SimulatedDatabase.Client> servers, SimulatedDatabase.Client observer,
+            Executor threads) {
+    }
+
+    private final Random random;
+    private final VirtualTime time;
+    private final SimulatedQueueManager queues = new SimulatedQueueManager();
+    private final Faults faults;
+    private final JobLedger ledger;
+    private final StoredJobs observed;
+
+    JobSimulation(long seed, Stage stage) {
+        random = new Random(new Random(seed).nextLong()); // close seeds would begin alike
+        time = new VirtualTime(random, stage.threads(),
+                failure -> crashed(failure + " at " + List.of(failure.getStackTrace())));
+        ledger = new JobLedger(time, queues);
+        faults = new Faults(random, time, stage.database(), stage.servers());
+        observed = new StoredJobs(stage.observer().through(time::now).database());
+        stage.database().clear();
+    }
+
+    void crashed(String trace) {
+        ledger.require(false, "a server threw " + trace.substring(0, Math.min(trace.length(), 600)));
+    }
+
+    JobLedger run() {
+        try (faults; time) {
+            putMessages();
+            faults.startServers(new World(random, time, queues, faults, ledger));
+            for (int days = random.nextInt(3); days >= 0; days--) {
+                for (int actions = 2 + random.nextInt(5); actions > 0; actions--) {
+                    operate();
+                    time.sleep(Duration.ofMillis(random.nextInt(random.nextInt(4) == 0 ? 30_000 : 3_000)));
+                    ledger.checkCounts(jobs(any -> true));
+                }
+                skip(days == 0 ? Duration.ZERO : random.nextInt(3) == 0 ? Duration.ofHours(40) : PAST_THE_PURGE);
+            }
+            converge();
+        }
+        return ledger;
+    }
+
+    /** Some messages share their MsgId, and some seeds have more than one batch. */
+    private void putMessages() {
+        int count = random.nextInt(10) == 0 ? 70 : 10 + random.nextInt(20);
+        for (int number = 1; number <= count; number++) {
+            queues.put(number % 5 == 0 ? INPUT : BACKOUT, random.nextInt(10) == 0 ? 1 : number);
+        }
+    }
+
+    private void operate() {
+        switch (random.nextInt(15)) {
+            case 0, 1, 2 -> start(Action.DELETE, "", false);
+            case 3, 4 -> start(Action.DELETE, "", true);
+            case 5 -> start(random.nextBoolean() ? Action.MOVE : Action.RESEND, OTHER, false);
+            case 6 -> deleteFromInput();
+            case 7, 8, 9 -> any(job -> job.keptUntil().isPresent()).ifPresent(this::undo);
+            case 10, 11 -> any(job -> job.ended().isEmpty()).ifPresent(this::cancel);
+            case 12 -> any(JobStatus::resumable).ifPresent(this::resume);
+            case 13 -> haveSecondThoughts();
+            default -> faults.strike(faults.anyServer());
+        }
+    }
+
+    /** Chance would seldom put a fault between the start of a job and its cancel. */
+    private void haveSecondThoughts() {
+        start(Action.DELETE, "", random.nextBoolean());
+        time.sleep(Duration.ofSeconds(1));
+        faults.strike(faults.anyServer());
+        any(job -> job.ended().isEmpty()).ifPresent(this::cancel);
+    }
+
+    private void start(Action action, String target, boolean permanently) {
+        Request request = ledger.newRequest();
+        request.permanent = permanently;
+        // A longer resend would wait for a consumer.
+        int most = action != Action.RESEND && random.nextInt(4) == 0 ? 0 : 1 + random.nextInt(10);
+        JobRequest job = new JobRequest(action, EVERYTHING, target, most, List.of(0.0, 0.5, 3.0).get(random.nextInt(3)),
+                false, true).withPermanently(permanently);
+        ask(request, action + (permanently ? " permanently" : ""), jobs -> jobs.start(job, requester(request)));
+    }
+
+    private void deleteFromInput() {
+        Request request = ledger.newRequest();
+        QueueRange range = new QueueRange(SimulatedConsole.PORT, INPUT, "", 1 + random.nextInt(6));
+        ask(request, "delete from " + INPUT, jobs -> jobs.deleteFromQueue(range, false, requester(request)));
+    }
+
+    private void undo(JobStatus delete) {
+        Request request = ledger.newRequest();
+        request.undoes = ledger.requestOf(delete);
+        ask(request, "undo for " + delete.operator(), jobs -> {
+            jobs.undo(delete.id(), requester(request));
+            request.acceptedAt = request.rolledBack ? request.acceptedAt : time.millis();
+        });
+    }
+
+    private void cancel(JobStatus job) {
+        Request request = ledger.requestOf(job);
+        SimulatedConsole server = faults.anyServer();
+        ask(server, request, "cancel", jobs -> {
+            int resumes = request.resumes;
+            JobStatus answer = jobs.cancel(job.id(), requester(request));
+            if (request.resumes == resumes && !request.resuming) {
+                ledger.cancelled(request, answer);
+            }
+        });
+    }
+
+    private void resume(JobStatus job) {
+        Request request = ledger.requestOf(job);
+        request.cancelledFrom = Long.MAX_VALUE;
+        request.resumes++;
+        request.resuming = true;
+        ask(request, "resume", jobs -> {
+            jobs.resume(job.id(), requester(request));
+            request.resuming = false;
+        });
+    }
+
+    private void ask(Request request, String what, Consumer<BulkJobs> call) {
+        SimulatedConsole server = faults.anyServer();
+        request.askedServers.add(server.process);
+        ask(server, request, what, call);
+    }
+
+    private void ask(SimulatedConsole server, Request request, String what, Consumer<BulkJobs> call) {
+        ledger.note(request.operator + " asks " + server.process.name + ": " + what);
+        server.handle(jobs -> {
+            try {
+                call.accept(jobs);
+            } catch (PortRefusedException | JournalUnavailableException | NoSuchElementException
+                    | InvalidRequestException | RefusedRequestException refusal) {
+                ledger.note(request.operator + " is told: " + refusal.getMessage().replaceAll("[-\\w]{36}", "ID"));
+            }
+        });
+    }
+
+    private static Requester requester(Request request) {
+        return new Requester(request.operator, true);
+    }
+
+    private void converge() {
+        faults.heal();
+        ledger.note("all has healed");
+        settle();
+        skip(PAST_THE_PURGE);
+        settle();
+        for (JobStatus delete : jobs(job -> ledger.hasUndo(ledger.requestOf(job)))) {
+            undo(delete);
+            settle();
+        }
+        skip(Duration.ofDays(1));
+        settle();
+        ledger.checkCounts(jobs(any -> true));
+        ledger.checkTrashIsEmpty();
+    }
+
+    private void settle() {
+        time.sleep(Duration.ofSeconds(5));
+        for (int waits = 0; !jobs(job -> job.state() == JobState.RUNNING).isEmpty(); waits++) {
+            if (waits == 20) {
+                ledger.require(false, "a job never ends");
+                return;
+            }
+            time.sleep(PAST_A_LEASE.dividedBy(2));
+        }
+    }
+
+    private void skip(Duration period) {
+        ledger.note(period + " pass");
+        time.skip(period);
+    }
+
+    private Optional<JobStatus> any(Predicate<JobStatus> wanted) {
+        List<JobStatus> jobs = jobs(wanted);
+        return jobs.isEmpty() ? Optional.empty() : Optional.of(jobs.get(random.nextInt(jobs.size())));
+    }
+
+    private List<JobStatus> jobs(Predicate<JobStatus> wanted) {
+        return observed.recent(1000).stream().map(StoredJobs.Job::status).filter(wanted)
+                .sorted(Comparator.comparing(JobStatus::operator).thenComparing(JobStatus::started)).toList();
+    }
+}
