@@ -6,7 +6,6 @@ import static org.awaitility.Awaitility.await;
 
 import io.github.backstop.servers.standard.ParsingBean;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
@@ -76,17 +75,15 @@ class BrokenBodiesIT {
     private void movesBrokenMessagesEarly(ServerProcess server) throws IOException {
         for (String parser : PARSERS) {
             String good = parser.startsWith("JSON") ? JSON : XML;
-            queues.send(parser, List.of(cut(good, 1), good, cut(good, 12), cut(good, 25)));
-            queues.sendRaw(parser, "", cut(good, 10).getBytes(StandardCharsets.UTF_8));
-            queues.send(parser, List.of(good));
+            queues.send(parser, List.of(cut(good, 1), good, cut(good, 12), cut(good, 25), good));
         }
         try (ServerPorts ports = ServerPorts.of(server.java())) {
             for (String parser : PARSERS) {
                 ServerPort port = ports.port(parser);
                 await().untilAsserted(() -> assertThat(port.number("Committed"))
                         .as(() -> port + ": " + port.text("Reason")).isEqualTo(2));
-                assertThat(port.number("RolledBack")).as("%s", port).isEqualTo(4 * 3);
-                assertThat(queues.depth(parser + ".BOQ")).as("%s", port).isEqualTo(4);
+                assertThat(port.number("RolledBack")).as("%s", port).isEqualTo(3 * 3);
+                assertThat(queues.depth(parser + ".BOQ")).as("%s", port).isEqualTo(3);
             }
         }
         assertThat(server.output()).contains("was moved to backout queue JSONB.BOQ, as its body is not well-formed");

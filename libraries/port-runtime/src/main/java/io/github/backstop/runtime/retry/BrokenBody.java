@@ -23,8 +23,6 @@ public final class BrokenBody {
 
     private static final Set<String> XML_ERRORS = Set.of("org.xml.sax.SAXParseException",
             "javax.xml.stream.XMLStreamException");
-    /** Woodstox is the StAX parser of several servers. Its texts differ from the JDK's. */
-    private static final Set<String> XML_ENDS_EARLY = Set.of("com.ctc.wstx.exc.WstxEOFException");
     private static final Set<String> JSON_ERRORS = Set.of("jakarta.json.stream.JsonParsingException",
             "com.fasterxml.jackson.core.JsonParseException", "tools.jackson.core.exc.StreamReadException");
     private static final Pattern JSON_START = Pattern.compile("\\s*+(?:\\[\\s*+)?\\{\\s*+\"");
@@ -43,14 +41,8 @@ public final class BrokenBody {
         if (errors.isEmpty()) {
             return false;
         }
-        return xmlError(body.get()).filter(own -> errors.stream().anyMatch(error -> reports(error, own))).isPresent();
-    }
-
-    private static boolean reports(Link error, String ownError) {
-        if (error.isOneOf(XML_ENDS_EARLY)) {
-            return xmlError("<cut>").orElseThrow().equals(ownError); // the JDK's text depends on the locale
-        }
-        return error.message().contains(ownError);
+        Optional<String> own = xmlError(body.get());
+        return own.isPresent() && errors.stream().anyMatch(error -> error.message().contains(own.get()));
     }
 
     /** No other fault of JSON counts, since a bean may accept what a strict parser does not. */

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.servers.standard;
 
-import jakarta.jms.BytesMessage;
 import jakarta.jms.Message;
 import jakarta.jms.MessageListener;
 import jakarta.jms.Queue;
@@ -27,8 +26,7 @@ public class ParsingBean implements MessageListener {
     @Override
     public void onMessage(Message message) {
         try {
-            byte[] body = message instanceof BytesMessage ? message.getBody(byte[].class)
-                    : message.getBody(String.class).getBytes(StandardCharsets.UTF_8);
+            byte[] body = message.getBody(String.class).getBytes(StandardCharsets.UTF_8);
             String queue = ((Queue) message.getJMSDestination()).getQueueName();
             parse(queue.substring(queue.lastIndexOf('/') + 1), new ByteArrayInputStream(body));
         } catch (Exception e) {
