@@ -11,6 +11,7 @@ import java.util.List;
 public final class BeanThroughput implements Benchmark {
 
     private static final String PARTS = "beans,workloads,sessions,latency,idle";
+    private static final List<String> ON_OWN_SERVERS = List.of("idle", "earlier", "earlier-poison");
 
     @Override
     public Section run(Setting setting) throws IOException {
@@ -19,7 +20,7 @@ public final class BeanThroughput implements Benchmark {
             throw new IllegalArgumentException("bench.parts: run retries, flow and flow-mixed alone, because they "
                     + "leave failing messages behind");
         }
-        List<Experiment> experiments = parts.stream().filter(part -> !part.equals("idle") && !part.equals("earlier"))
+        List<Experiment> experiments = parts.stream().filter(part -> !ON_OWN_SERVERS.contains(part))
                 .map(BeanThroughput::experiment).toList();
         Section section = new Section("0. Messages through a bean").say("Payara Micro, container-managed XA, "
                 + "persistent messages of 1 KB, brokers in memory behind a proxy that adds latency. No A/A control.");
@@ -28,7 +29,10 @@ public final class BeanThroughput implements Benchmark {
                 runOnOneServer(experiments, setting, section);
             }
             if (parts.contains("earlier")) {
-                EarlierRelease.run(setting, section);
+                EarlierRelease.PRODUCTION.run(setting, section);
+            }
+            if (parts.contains("earlier-poison")) {
+                EarlierRelease.POISON.run(setting, section);
             }
             if (parts.contains("idle")) {
                 IdlePorts.run(setting, section);
@@ -51,7 +55,7 @@ public final class BeanThroughput implements Benchmark {
             case "allocation" -> new AllocationCost();
             case "latency" -> new PutLatency();
             default -> throw new IllegalArgumentException("bench.parts has '" + part + "'; choose from " + PARTS
-                    + ", or retries, flow, flow-mixed, allocation, earlier or production alone");
+                    + ", or retries, flow, flow-mixed, allocation, earlier, earlier-poison or production alone");
         };
     }
 

@@ -5,7 +5,6 @@ import io.github.backstop.servers.BeanCell.Fault;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /** Judges each cell of the table by the same rules, and collects what is wrong. */
 final class BeanLedger {

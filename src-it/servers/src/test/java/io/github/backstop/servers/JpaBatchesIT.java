@@ -139,8 +139,8 @@ class JpaBatchesIT {
         for (Layout layout : Layout.values()) {
             assertThat(log).contains("BSTP0106I port " + layout.singly() + ": maxMessages=10");
         }
-        assertThat(Pattern.compile("BSTP0105W (port \\S+):.*persistence.xml").matcher(log).results().map(match -> match.group(1)))
-                .hasSameElementsAs(portsAtRisk());
+        assertThat(Pattern.compile("BSTP0105W (port \\S+):.*persistence.xml").matcher(log).results()
+                .map(match -> match.group(1))).hasSameElementsAs(portsAtRisk());
     }
 
     /** Findings about the server itself, such as its lack of TLS, are accepted. */
