@@ -123,9 +123,7 @@ public final class Planner {
         }
         activation.putAll(settings.activation(server));
         if (destination != null && destination.isTopic()) {
-            TopicPlan topic = new TopicPlan(findings, port, beans);
-            topic.checkWildcards(destination);
-            topic.subscription(activation, administered);
+            new TopicPlan(findings, port, beans).subscription(activation, administered);
         }
         return new PortPlan(port.name(), administered, activation, beans.stream().filter(bean -> !bean.bean().isEmpty())
                 .toList(), jndiName(port), port.description(), lookups);

@@ -165,11 +165,11 @@ final class Rules {
             carry("brokerPubQueue").unless("SYSTEM.BROKER.DEFAULT.STREAM"),
             carry("brokerPubQueueManager", "brokerPubQmgr"),
             carry("brokerVersion").unless("V1").map("V2", "2"),
-            expect("wildcardFormat", "topicWildcards"),
             expect("multicast", "AS_CF", "DISABLED"));
 
     /** Destination properties that the adapter takes only within {@code arbitraryProperties}. */
     static final List<Rule> ARBITRARY = List.of(
+            carry("wildcardFormat").unless("topicWildcards", "TOPIC").map("characterWildcards", "CHAR"),
             carry("MDREAD", "mqmdReadEnabled").unless("false", "NO").map("true", "YES"),
             carry("MDWRITE", "mqmdWriteEnabled").unless("false", "NO").map("true", "YES"),
             carry("MDMSGCTX", "mqmdMessageContext").unless("DEFAULT").map("SET_ALL_CONTEXT", "SET_ALL_CONTEXT")

@@ -3,7 +3,6 @@ package io.github.backstop.migration.plan;
 
 import io.github.backstop.migration.cell.BeanBinding;
 import io.github.backstop.migration.cell.ListenerPortConfig;
-import io.github.backstop.migration.cell.Resource;
 import io.github.backstop.migration.plan.Finding.Kind;
 import io.github.backstop.port.rules.PortKind;
 import java.util.List;
@@ -30,14 +29,6 @@ final class TopicPlan {
         this.findings = findings;
         this.port = port;
         this.beans = beans;
-    }
-
-    void checkWildcards(Resource destination) {
-        String topic = destination.get("baseTopicName");
-        if (destination.get("wildcardFormat").startsWith("character") && topic.matches(".*[*?].*")) {
-            complain("has a topic with wildcards for characters, " + topic + "; those of levels are meant here: + is "
-                    + "one, # any number");
-        }
     }
 
     /** Of the bean, and what a topic cannot have. */

@@ -71,15 +71,18 @@ class CellLayoutsTest {
                     .containsEntry("topicName", "news/sport").containsEntry("subscriptionDurability", "Durable");
             assertThat(plan.ports().get(1).activation()).as("not durable").containsEntry("topicName", "rates/*")
                     .doesNotContainKeys("subscriptionDurability", "subscriptionName", "clientId");
+            assertThat(plan.ports().get(1).lookups()).containsEntry("destinationLookup", "jms/Rates");
+            assertThat(plan.destinations()).filteredOn(topic -> topic.jndiName().equals("jms/Rates")).singleElement()
+                    .satisfies(topic -> assertThat(topic.properties())
+                            .containsEntry("arbitraryProperties", "wildcardFormat=\"CHAR\""));
             assertThat(plan.ports().get(1).settings()).as("non-ASF").containsEntry("maximumSessions", "1");
             assertThat(plan.ports().get(2).activation()).containsEntry("topicName", "Old")
                     .containsEntry("destinationType", "jakarta.jms.Topic");
             assertThat(plan.ports().get(2).settings()).as("a topic has that of its model queue")
                     .doesNotContainKeys("backoutThreshold", "backoutRequeueQueue");
             assertThat(findings(plan)).containsExactlyInAnyOrder("VALUE_NOT_ALLOWED", "VALUE_NOT_ALLOWED",
-                    "TOPIC", "TOPIC", "TOPIC", "TOPIC",
-                    "EMBEDDED_SERVER", "PORT_WITHOUT_BEAN", "DURABLE_SUBSCRIPTION", "NO_EQUIVALENT", "NOT_MIGRATED",
-                    "NOT_MIGRATED");
+                    "TOPIC", "TOPIC", "TOPIC",
+                    "EMBEDDED_SERVER", "PORT_WITHOUT_BEAN", "DURABLE_SUBSCRIPTION", "NOT_MIGRATED", "NOT_MIGRATED");
             assertThat(plan.findings()).extracting(Finding::line).anySatisfy(line -> assertThat(line)
                     .startsWith("BSTP0508W").contains("listener port NewsLP has 2 beans"));
         });
