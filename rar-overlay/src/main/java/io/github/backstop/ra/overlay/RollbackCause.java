@@ -43,6 +43,11 @@ final class RollbackCause {
         diagnosis = RollbackDiagnosis.begin(registry, branch.secondsSinceStart());
     }
 
+    /** Returns whether the transaction could no longer commit when the bean returned. */
+    boolean wasMarkedForRollback() {
+        return diagnosis != null && diagnosis.wasMarked();
+    }
+
     /** Returns whether the server has thrown this for a JPA flush or another beforeCompletion callback. */
     boolean isFailedFlush(Throwable thrown) {
         return diagnosis != null

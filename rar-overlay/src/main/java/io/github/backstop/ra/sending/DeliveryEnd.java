@@ -103,11 +103,6 @@ public final class DeliveryEnd {
         return fault.map(cause -> new Unfinished(cause, hasReplied));
     }
 
-    /** As {@link #beanReturned(boolean, boolean)}, for a caller that does not know how the bean has ended. */
-    public static Optional<Exception> beanReturned() {
-        return beanReturned(false, false).map(Unfinished::cause);
-    }
-
     private Optional<Exception> runChecks() {
         if (checks.isEmpty()) {
             return Optional.empty();

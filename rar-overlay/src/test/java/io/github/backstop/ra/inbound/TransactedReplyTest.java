@@ -2,18 +2,22 @@
 package io.github.backstop.ra.inbound;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.github.backstop.port.management.ListenerPortMXBean;
 import io.github.backstop.ra.outbound.BackstopManagedConnectionFactory;
 import io.github.backstop.ra.server.TestBean;
+import io.github.backstop.ra.server.TestRegistry;
 import jakarta.jms.Connection;
 import jakarta.jms.ConnectionFactory;
 import jakarta.jms.JMSContext;
 import jakarta.jms.JMSException;
+import jakarta.jms.JMSRuntimeException;
 import jakarta.jms.Message;
 import jakarta.jms.Session;
 import jakarta.resource.ResourceException;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -84,6 +88,96 @@ class TransactedReplyTest {
 
         await().until(() -> port.getCommitted() == 1);
         assertThat(site.depth("OUT")).isZero();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aBeanThatGivesUpAfterAFailedSendRepliesOnce(boolean containerTransaction) throws Exception {
+        ListenerPortMXBean port = startWithRetries(containerTransaction, (request, transaction) -> {
+            try {
+                sendParts(context -> context.createProducer().send(context.createQueue("MISSING"), "part 2"));
+            } catch (JMSRuntimeException e) {
+                assertThat(e.getSuppressed()).as("exceptions of the close").isEmpty();
+                refuse();
+            }
+        });
+
+        site.awaitEmpty("Q1");
+        await().until(() -> port.getCommitted() == 1);
+        assertThat(site.bodies("OUT")).containsExactly("refused");
+    }
+
+    /** Nothing shows that the bean has meant to give up, so its request is kept on the backout queue. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void soDoesOneThatGivesUpForAReasonOfItsOwn(boolean containerTransaction) throws Exception {
+        ListenerPortMXBean port = startWithRetries(containerTransaction, (request, transaction) -> {
+            try {
+                sendParts(context -> Integer.parseInt("no amount"));
+            } catch (NumberFormatException e) {
+                refuse();
+            }
+        });
+
+        assertMovedWithReplies(1);
+        assertThat(port.getLastFailure()).contains("never committed");
+    }
+
+    @Test
+    void aBeanThatAlsoThrowsGetsItsRetries() throws Exception {
+        startWithRetries(false, (request, transaction) -> {
+            refuse();
+            sendParts(context -> Integer.parseInt("no amount"));
+        });
+
+        assertMovedWithReplies(3);
+    }
+
+    @Test
+    void soDoesOneThatAsksForARollback() throws Exception {
+        site.server().offer(TestRegistry.OPEN);
+        startWithRetries(true, (request, transaction) -> {
+            refuse();
+            replyAndClose(false);
+            transaction.setRollbackOnly();
+        });
+
+        assertMovedWithReplies(3);
+    }
+
+    @Test
+    void aFailedCallExcusesNoLaterSend() throws Exception {
+        assertKeepsItsRequest(start(false, (request, transaction) -> sendParts(context -> {
+            assertThatThrownBy(() -> context.createConsumer(context.createQueue("MISSING")))
+                    .isInstanceOf(JMSRuntimeException.class);
+            context.createProducer().send(context.createQueue("OUT"), "part 2");
+        })));
+    }
+
+    private ListenerPortMXBean startWithRetries(boolean containerTransaction, TestBean.Handler handler)
+            throws Exception {
+        site.queueManager().mqsc("ALTER QLOCAL(Q1) BOTHRESH(3)");
+        site.send("order");
+        return site.start("port", containerTransaction ? TestBean.transacted("bean", handler)
+                : TestBean.withoutTransaction("bean", handler), spec -> spec.setMaximumRetries("5"));
+    }
+
+    private void sendParts(Consumer<JMSContext> secondPart) {
+        try (JMSContext context = factory.createContext(JMSContext.SESSION_TRANSACTED)) {
+            context.createProducer().send(context.createQueue("OUT"), "part 1");
+            secondPart.accept(context);
+        }
+    }
+
+    private void refuse() {
+        try (JMSContext context = factory.createContext()) {
+            context.createProducer().send(context.createQueue("OUT"), "refused");
+        }
+    }
+
+    private void assertMovedWithReplies(int replies) throws JMSException {
+        await().until(() -> site.queue("BOQ").isSettledAt(1));
+        assertThat(site.bodies("OUT")).hasSize(replies).containsOnly("refused");
     }
 
     private void replyAndClose(boolean rollsBack) throws JMSException {
