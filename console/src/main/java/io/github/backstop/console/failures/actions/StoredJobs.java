@@ -178,6 +178,10 @@ final class StoredJobs {
         return select("where state = 'RUNNING'");
     }
 
+    List<Job> renewedSince(Instant time) {
+        return select("where renewed_at >= ? order by started_at", time);
+    }
+
     /** Returns the deletes and edits whose messages are on a trash queue. */
     List<Job> kept() {
         return select("where kept_until is not null order by kept_until");

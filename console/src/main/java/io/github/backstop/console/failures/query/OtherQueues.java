@@ -26,6 +26,7 @@ import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
 /** The input and trash queues of one search. Only that search's thread uses it. */
@@ -35,7 +36,8 @@ final class OtherQueues implements AutoCloseable {
     private static final Pattern ID = Pattern.compile("(?i)\\s*(NO-)?ID:");
 
     /** What it takes to find and read these queues. */
-    record Services(Fleet fleet, PortDirectory ports, Indexer indexer, Journal journal, TrashContents trash) {
+    record Services(Fleet fleet, PortDirectory ports, Indexer indexer, Journal journal, TrashContents trash,
+            JobActivity jobs) {
     }
 
     private record Reader(InputPort port, PortQueues queues) {
@@ -83,6 +85,29 @@ final class OtherQueues implements AutoCloseable {
                     pass.run();
                 }
             });
+        }
+    }
+
+    /** A resend or an undo moves a message against the order of the reading, and can so carry it past the search. */
+    <T> T watchingJobs(Supplier<T> reading) {
+        boolean watched = askJournal(services.jobs()::begin);
+        T result = reading.get();
+        if (watched) {
+            askJournal(() -> services.jobs().jobsSince(onlyPort).forEach(job -> search.unread("Job " + job
+                    + " was moving messages during the search, which may have missed one of them. "
+                    + "Search again when it has ended.")));
+        }
+        return result;
+    }
+
+    private boolean askJournal(Runnable question) {
+        try {
+            question.run();
+            return true;
+        } catch (JournalUnavailableException down) {
+            search.unread("The journal is unavailable, so it is not known whether a job moved a message during the "
+                    + "search.");
+            return false;
         }
     }
 

@@ -42,17 +42,19 @@ public final class Searches implements AutoCloseable {
     private final Journal journal;
     private final Executor threads;
     private final Supplier<TrashContents> trash;
+    private final Supplier<JobActivity> jobs;
     /** Empty with the embedded database, which no other server reads. */
     private final Optional<StoredSearches> stored;
     private final Map<Key, Search> searches = new LinkedHashMap<>(MAX_KEPT, 1, true);
 
     public Searches(Indexer indexer, PortDirectory ports, Journal journal, Executor threads,
-            Supplier<TrashContents> trash) {
+            Supplier<TrashContents> trash, Supplier<JobActivity> jobs) {
         this.indexer = indexer;
         this.ports = ports;
         this.journal = journal;
         this.threads = threads;
         this.trash = trash;
+        this.jobs = jobs;
         stored = Optional.of(journal.database()).filter(SharedDatabase::isShared).map(StoredSearches::new);
     }
 
@@ -81,7 +83,8 @@ public final class Searches implements AutoCloseable {
         Key key = new Key(query, requester, true);
         return known(key).filter(known -> known.isRunning() || reusable.test(known))
                 .orElseGet(() -> start(key, reusable, search -> search.run(ports, filter, new OtherQueues(search,
-                        new OtherQueues.Services(fleet, ports, indexer, journal, trash.get()), query.port()))));
+                        new OtherQueues.Services(fleet, ports, indexer, journal, trash.get(), jobs.get()),
+                        query.port()))));
     }
 
     private Optional<Search> known(Key key) {

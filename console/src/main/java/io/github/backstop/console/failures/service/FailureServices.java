@@ -7,6 +7,7 @@ import io.github.backstop.console.failures.FailedMessages;
 import io.github.backstop.console.failures.MessageContents;
 import io.github.backstop.console.failures.actions.JobRunner;
 import io.github.backstop.console.failures.actions.KeptMessages;
+import io.github.backstop.console.failures.actions.MovingJobs;
 import io.github.backstop.console.failures.actions.QueueContents;
 import io.github.backstop.console.failures.index.Indexer;
 import io.github.backstop.console.failures.query.IndexedFailedMessages;
@@ -42,7 +43,8 @@ public final class FailureServices implements AutoCloseable {
 
     public FailureServices(PortDirectory ports, Journal journal, Path directory, InstantSource clock) {
         indexer = new Indexer(ports, journal, directory, clock, named("backstop-failures-index"));
-        searches = new Searches(indexer, ports, journal, threads, () -> new KeptMessages(journal.database()));
+        searches = new Searches(indexer, ports, journal, threads, () -> new KeptMessages(journal.database()),
+                () -> new MovingJobs(journal.database()));
         Selector selector = new Selector(indexer, ports, searches, new SharedPlans(journal.database()));
         messages = new IndexedFailedMessages(indexer, selector, searches);
         contents = new QueueContents(indexer, selector, ports, journal);

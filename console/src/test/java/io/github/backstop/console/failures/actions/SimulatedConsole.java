@@ -49,7 +49,8 @@ final class SimulatedConsole implements JobThreads, SimulatedDatabase.Link, Auto
         // Without a directory, the index stays in memory.
         indexer = new Indexer(ports, journal, Path.of("no such directory"), () -> time.now().plus(clockError),
                 Thread::new);
-        Searches searches = new Searches(indexer, ports, journal, this, () -> new KeptMessages(journal.database()));
+        Searches searches = new Searches(indexer, ports, journal, this, () -> new KeptMessages(journal.database()),
+                () -> new MovingJobs(journal.database()));
         jobs = new JobRunner(indexer, new Selector(indexer, ports, searches, new SharedPlans(journal.database())),
                 ports, journal, this);
     }
