@@ -1,7 +1,5 @@
 <%-- SPDX-License-Identifier: Apache-2.0 --%>
-@import io.github.backstop.console.pages.html.Format
 @import io.github.backstop.console.pages.html.Link
-@import io.github.backstop.fleet.journal.Failure
 @import io.github.backstop.fleet.journal.JournalEntry
 @import io.github.backstop.fleet.ports.PortStory
 @import io.github.backstop.port.failure.Cause
@@ -9,7 +7,6 @@
 @import java.util.Optional
 @param Cause cause
 @param Optional<List<JournalEntry>> attempts
-!{List<JournalEntry> known = attempts.orElse(List.of());}
 <section class="card" id="cause">
   <div class="heading">
     <h2 class="${cause.isKnown() ? "toned bad" : ""}">${cause.title()}</h2>
@@ -17,21 +14,6 @@
   </div>
   <div class="padded stack">
     @if(!cause.advice().isEmpty())<p>${PortStory.capital(cause.advice())}</p>@endif
-    @if(attempts.isEmpty())
-      <p class="notice warn">The journal is unavailable, so the exception cannot be shown.</p>
-    @elseif(known.isEmpty())
-      <p class="quiet">The journal has no failed delivery of this message.</p>
-    @endif
-    @for(JournalEntry attempt : known.subList(0, Math.min(known.size(), 20)))
-      !{Failure failure = attempt.failure().orElseThrow();}
-      <details open="${attempt.id() == known.get(0).id()}">
-        <summary class="wrap"><b>Delivery ${failure.deliveryCount()}</b>
-          <span class="quiet">@template.part.time(attempt.at()) · <bdi>${failure.bean()}</bdi> on
-            <bdi>${attempt.server()}</bdi></span></summary>
-        <pre tabindex="0">${Format.or(failure.trace(), attempt.text())}</pre>
-        @template.part.trace(failure.traceId())
-      </details>
-    @endfor
-    @if(known.size() > 20)<p class="quiet">Earlier attempts are in the history.</p>@endif
+    @template.failure.attempts(attempts)
   </div>
 </section>

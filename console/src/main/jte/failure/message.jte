@@ -5,7 +5,6 @@
 @import io.github.backstop.console.pages.html.Format
 @import io.github.backstop.console.pages.html.Link
 @import io.github.backstop.console.pages.html.Visit
-@import io.github.backstop.console.privacy.Originals
 @param MessageServlet.Page page
 !{Visit visit = page.visit();}
 !{FailedMessage message = page.detail().message();}
@@ -32,17 +31,7 @@
   <div class="columns">
     <div>
       @template.failure.cause(message.cause(), page.attempts())
-      @template.part.body(visit, page.body(), @`
-        @if(!content.isComplete())The first ${Format.size(content.body().limit())} of@endif
-        ${Format.size(content.bodyLength())}, CCSID ${content.ccsid()}
-        @if(!content.isComplete() && !visit.get("whole").equals("true"))
-          · <a href="${visit.link().with("view", "text").with("whole", "true").href()}#body">Show more</a>
-        @endif
-        @if(Originals.areAllowed())· <a href="${self.at("api/failed-message/body").href()}">Download</a>@endif
-        @if(Originals.areAllowed() && content.isReadableText() && !content.charset().equals("UTF-8"))
-          as UTF-8 · <a href="${self.at("api/failed-message/body").with("binary", "true").href()}">Stored bytes</a>
-        @endif
-      `)
+      @template.failure.body(visit, content, page.body(), self.at("api/failed-message/body"))
     </div>
     <div>
       <dl class="card padded facts">

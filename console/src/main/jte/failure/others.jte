@@ -23,7 +23,8 @@
         <thead><tr><th>Message</th><th>State</th><th>Now on</th><th>Port</th><th>What happens next</th></tr></thead>
         <tbody>
         @for(SearchHit hit : hits)
-          !{Link actions = hit.state() == Whereabouts.IN_TRASH ? Link.to("job").with("id", hit.job())
+          !{Link actions = hit.state() == Whereabouts.IN_TRASH
+              ? Link.to("deleted").with("id", hit.job().isEmpty() ? "" : hit.id())
               : Link.port(hit.port()).at("port/message").with("id", hit.id());}
           <tr>
             <th scope="row" class="tight">

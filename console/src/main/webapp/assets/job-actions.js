@@ -45,11 +45,13 @@ async function cancel(kind, button) {
 }
 
 // Shows the job that goes on: the same one after a resume, a new one after an undo.
-async function continueJob(verb, button) {
-  const job = await post(`jobs/${encodeURIComponent(button.key)}/${verb}`);
+async function showJob(path) {
+  const job = await post(path);
   if (!job.ok) return job;
   location.assign(url(`job?id=${encodeURIComponent(job.id)}`));
 }
+
+const continueJob = (verb, button) => showJob(`jobs/${encodeURIComponent(button.key)}/${verb}`);
 
 export const jobActions = {
   "start-job": ({ form }) => startJob(form, false),
@@ -62,6 +64,7 @@ export const jobActions = {
     danger: false,
   }) && continueJob("resume", button),
   "undo-job": (button) => continueJob("undo", button),
+  "restore-message": (button) => showJob(`deleted-message/restore?id=${encodeURIComponent(button.key)}`),
   "cancel-search": (button) => cancel("searches", button),
   "edit-and-resend": editAndResend,
 };

@@ -2,6 +2,7 @@
 package io.github.backstop.console.access;
 
 import io.github.backstop.console.failures.BulkJobs;
+import io.github.backstop.console.failures.DeletedMessage;
 import io.github.backstop.console.failures.FailedMessage;
 import io.github.backstop.console.failures.FailedMessages;
 import io.github.backstop.console.failures.FailureOverview.QueueCounts;
@@ -10,6 +11,7 @@ import io.github.backstop.console.failures.RecentJobs;
 import io.github.backstop.console.security.Caller;
 import io.github.backstop.console.security.PortRoles;
 import jakarta.servlet.http.HttpServletRequest;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.NoSuchElementException;
@@ -89,6 +91,20 @@ public record PortGuard(FailedMessages messages, BulkJobs jobs, Caller caller) {
 
     public List<String> job(String id) {
         return portsOf(jobs.status(id), caller).stream().map(this::unnamed).toList();
+    }
+
+    /** A deleted message of no certain port is as open as its job, and as the backout queue that it was on. */
+    public List<String> deleted(String id) {
+        List<String> ports = new ArrayList<>();
+        for (DeletedMessage.Owner owner : jobs.ownersOfDeleted(id)) {
+            if (owner.port().isEmpty()) {
+                ports.addAll(job(owner.job()));
+                backoutUsers(queue -> queue.queue().equals(owner.from())).map(this::unnamed).forEach(ports::add);
+            } else {
+                ports.add(unnamed(owner.port()));
+            }
+        }
+        return named(ports);
     }
 
     /** A job's audit is as open as the job, for as long as that is stored. */

@@ -52,6 +52,7 @@ public class ApiPortFilter implements ContainerRequestFilter {
                     "listServers", "listFleetPorts" -> PortGuard.OWN_PORTS;
             case "getJob", "cancelJob", "resumeJob", "undoJob", "downloadOriginal" ->
                     guard.job(uri.getPathParameters().getFirst("id"));
+            case "downloadDeleted", "restoreDeleted" -> guard.deleted(first(uri, "id"));
             case "listHistory" -> guard.history(first(uri, "port"), first(uri, "job"));
             case "startPorts", "stopPorts", "retirePort", "listFailureGroups", "listFailedMessages",
                     "listWaitingMessages", "retryWaiting", "moveWaiting", "applySettings", "searchQueues" ->

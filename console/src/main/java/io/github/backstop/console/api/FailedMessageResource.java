@@ -147,10 +147,28 @@ public class FailedMessageResource {
         Requester requester = ConsoleApi.requester(request);
         requester.requireOperator("download a message");
         Originals.require("download a message");
-        MessageContent original = contents.readKept(job, requester);
-        byte[] body = binary || !TextBody.needsConversion(original) ? original.bytes()
-                : TextBody.toUtf8(original.bytes(), original);
-        return download(out -> out.write(body), fileName(original.id(), original, binary), body.length);
+        return download(contents.readKept(job, requester), binary);
+    }
+
+    @GET
+    @Path("deleted-message/body")
+    @Operation(summary = "Download the whole body of a message on a trash queue. For operators only.")
+    @APIResponse(responseCode = "200", description = "A text message as UTF-8, any other as it is.", content = @Content(
+            mediaType = MediaType.APPLICATION_OCTET_STREAM,
+            schema = @Schema(type = SchemaType.STRING, format = "binary")))
+    public Response downloadDeleted(@Parameter(required = true) @QueryParam("id") String id,
+            @Parameter(description = "The stored bytes, also of a text message.")
+            @QueryParam("binary") @Accepts(ValueRule.FLAG) @DefaultValue("false") Boolean binary) throws IOException {
+        Requester requester = ConsoleApi.requester(request);
+        requester.requireOperator("download a message");
+        Originals.require("download a message");
+        return download(contents.downloadDeleted(ParameterCheck.required("id", id), requester), binary);
+    }
+
+    private Response download(MessageContent whole, boolean binary) {
+        byte[] body = binary || !TextBody.needsConversion(whole) ? whole.bytes()
+                : TextBody.toUtf8(whole.bytes(), whole);
+        return download(out -> out.write(body), fileName(whole.id(), whole, binary), body.length);
     }
 
     private static String fileName(String messageId, MessageContent content, boolean binary) {

@@ -5,6 +5,7 @@ import io.github.backstop.console.deadletters.RedriveSelection;
 import io.github.backstop.console.deadletters.RedriveWish;
 import io.github.backstop.fleet.queues.MessageContent;
 import java.time.Duration;
+import java.util.List;
 import java.util.function.Consumer;
 
 /** Resends, moves and deletes failed messages, each in its own unit of work. Only operators may. Thread safe. */
@@ -50,6 +51,12 @@ public interface BulkJobs {
 
     /** Starts a job that moves a delete's messages from the trash queue back to where they were. */
     JobStatus undo(String jobId, Requester requester);
+
+    /** Brings one message back from the trash queue, and returns its job once that has ended. */
+    JobStatus restore(String messageId, Requester requester);
+
+    /** Returns whose messages with this id the trash may hold. */
+    List<DeletedMessage.Owner> ownersOfDeleted(String messageId);
 
     /** Returns for how long a delete can be undone. */
     Duration undoPeriod();

@@ -27,6 +27,12 @@ public interface MessageContents {
     /** Returns the original that an edit's job keeps on the trash queue, with its whole body. */
     MessageContent readKept(String jobId, Requester requester) throws IOException;
 
+    /** Returns a message on a trash queue, as {@link #read} does a failed one. */
+    DeletedMessage readDeleted(String id, int bodyBytes, Requester requester);
+
+    /** Returns it with its whole body, unmasked. */
+    MessageContent downloadDeleted(String id, Requester requester) throws IOException;
+
     /** Streams a message file in the format {@code backstop} or {@code dmpmqmsg}, and returns the message count. */
     int export(Selection selection, String format, OutputStream out, Requester requester) throws IOException;
 

@@ -90,6 +90,7 @@ public class PagePortFilter extends HttpFilter {
             case "job" -> guard.job(page.get("id"));
             case "explain" -> page.get("port").isEmpty() ? PortGuard.OWN_PORTS : List.of(page.get("port"));
             case "message", "edit" -> guard.selection(List.of(page.get("id")), List.of());
+            case "deleted" -> guard.deleted(page.get("id"));
             case "confirm" -> page.get("verb").equals("move") ? PortGuard.ALL_PORTS
                     : guard.selection(page.all("id"), page.all("port"));
             default -> PortGuard.ALL_PORTS;

@@ -82,7 +82,7 @@ class ApiPortRolesTest {
 
     private void assertNothingWasDone() {
         assertThat(orders.asked).isEmpty();
-        assertThat(API.failures.asked).allMatch(call -> call.startsWith("status["));
+        assertThat(API.failures.asked).allMatch(call -> call.startsWith("status[") || call.startsWith("ownersOf"));
     }
 
     @ParameterizedTest
@@ -93,7 +93,8 @@ class ApiPortRolesTest {
         "POST /jobs/resend?id=m1, 200", "POST /jobs/resend?port=orders, 200", "POST /jobs/resend?all=true, 403",
         "POST /jobs/resend?id=m1&target=PAYMENTS, 403", "POST /jobs/move?id=m1&target=PAYMENTS, 403",
         "POST /jobs/resend?id=m1&origin=payments, 403",
-        "GET /jobs/j1/original, 200",
+        "GET /jobs/j1/original, 200", "GET /deleted-message/body?id=m1, 200",
+        "POST /deleted-message/restore?id=m1, 200",
         "GET /jobs/j1, 200", "POST /jobs/j1/cancel, 200", "GET /history?job=j1, 200",
         "GET /ports/orders/dead-letters, 403", "POST /ports/orders/queue-work?verb=browse&queue=PAYMENTS, 403",
         "GET /ports/orders/messages?place=INPUT, 200", "GET /ports/orders/messages?place=backout, 403"})

@@ -152,7 +152,8 @@ class OpenApiTest {
     }
 
     static Stream<Route> jsonRoutes() {
-        return Route.except("getOpenApi", "downloadBody", "downloadOriginal", "exportFailedMessages");
+        return Route.except("getOpenApi", "downloadBody", "downloadOriginal", "downloadDeleted",
+                "exportFailedMessages");
     }
 
     private Http ask(Route route) {

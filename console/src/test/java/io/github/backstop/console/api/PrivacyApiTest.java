@@ -60,7 +60,8 @@ class PrivacyApiTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"downloadBody", "downloadOriginal", "exportFailedMessages", "editAndResend"})
+    @ValueSource(strings = {"downloadBody", "downloadOriginal", "downloadDeleted",
+        "exportFailedMessages", "editAndResend"})
     void masksRefuseWhatNeedsTheOriginal(String route) throws Exception {
         rules.set("mask card-numbers");
 

@@ -38,7 +38,8 @@ record Route(String name, String method, String template) {
             case "startResend", "exportFailedMessages" -> http.parameter("group", "g1");
             case "startMove" -> http.parameter("group", "g1").parameter("target", "PARKED");
             case "startDelete" -> http.parameter("group", "g1").parameter("confirm", "3");
-            case "getFailedMessage", "downloadBody" -> http.parameter("id", "m1");
+            case "getFailedMessage", "downloadBody", "downloadDeleted", "restoreDeleted" ->
+                    http.parameter("id", "m1");
             case "eraseHistory" -> http.parameter("id", "ID:4711");
             case "editAndResend" -> http.parameter("id", "m1").header("Content-Type", "text/plain").content("Hi");
             default -> http;

@@ -335,6 +335,8 @@ class PlantedTextTest extends Incident {
                 OPERATOR).id();
         List<Map<String, String>> subjects = new ArrayList<>(List.of(Map.of(), Map.of("id", job),
                 Map.of("id", edit), Map.of("split", "true", "all", "true"), Map.of("text", "Refusal")));
+        subjects.add(Map.of("id", "ID:" + HexFormat.of()
+                .formatHex(queueManager.queue("ORDERS.TRASH").browse().get(0).descriptor().messageId())));
         for (String queue : ports.keySet()) {
             String port = "LP." + queue;
             subjects.add(Map.of("port", port, "name", port));

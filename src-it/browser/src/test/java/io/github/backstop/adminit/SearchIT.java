@@ -84,7 +84,7 @@ class SearchIT {
         follow("Waiting", ORDER, "Delete");
         follow("Backed out", "PAYMENTS.BOQ", "Resend");
         follow("Dead letter", "DLQ", "Resend");
-        follow("In trash", "Undo delete");
+        follow("In trash", "Message in the trash", "Restore");
         assertThat(browser.errors()).allMatch(error -> error.matches(".*responded with a status of 401.*"));
     }
 

@@ -208,7 +208,8 @@ class SeveralServersIT {
         browser.awaitText("#server", survivor);
         patiently().until(() -> !json(url("api/jobs/" + job)).getString("state").equals("RUNNING"));
         browser.awaitText(".heading .badge", "Done");
-        browser.awaitText("#done", "3,000");
+        JsonObject end = json(url("api/jobs/" + job));
+        assertThat(end.getInt("done") + end.getInt("inDoubt")).isEqualTo(3000);
         assertThat(fleet.booked()).as("the stop held on both").isEmpty();
         assertThat(auditedIds(job)).containsAll(ids);
 

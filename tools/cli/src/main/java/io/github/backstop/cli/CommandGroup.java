@@ -15,7 +15,7 @@ enum CommandGroup {
     WAITING("Handle retrying messages", "waiting retry-waiting move-waiting"),
     SEARCH("Find messages", "search failed-messages failed-message download export-failed search-cancel"),
     BULK("Move, edit or delete failed messages",
-            "move-failed delete-failed edit-resend jobs job job-cancel job-resume job-undo job-original"),
+            "move-failed delete-failed restore edit-resend jobs job job-cancel job-resume job-undo job-original"),
     DEAD_LETTERS("Handle dead letters and queues",
             "dead-letters dead-letter redrive redrive-all redrive-state redrive-cancel queue-work dlq"),
     HISTORY("Read or erase the history", "history erase-history journal"),

@@ -80,6 +80,7 @@ class IncidentCommandsTest {
         "waiting P --text 47, GET /api/waiting-messages?text=47&port=P", "test-webhook, POST /api/test-webhook",
         "delete-failed a b --confirm 2, POST /api/jobs/delete?confirm=2 id=a&id=b",
         "delete P a --permanently, POST /api/ports/P/messages/a/delete?permanently=true",
+        "restore a, POST /api/deleted-message/restore?id=a",
         "job-original j1 --binary, GET /api/jobs/j1/original?binary=true",
         "edit-resend a, POST /api/failed-message/edit-and-resend?id=a new body",
         "queue-work P browse Q --json, POST /api/ports/P/queue-work?verb=browse&queue=Q&format=json",

@@ -140,8 +140,8 @@ public final class ProgressHeaders {
             case RETRYING -> "Retrying: backstop message|retry-waiting|move|delete PORT ID";
             case BACKED_OUT, DEAD_LETTER ->
                     "Backed out or dead letter: backstop failed-message|resend-failed|move-failed|delete-failed ID";
-            case IN_TRASH ->
-                    "In the trash: backstop job JOB, job-undo JOB after a delete, job-original JOB after an edit";
+            case IN_TRASH -> "In the trash: backstop restore ID or job-undo JOB after a delete, job-original JOB "
+                    + "after an edit";
         };
     }
 

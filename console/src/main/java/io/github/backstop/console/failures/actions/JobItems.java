@@ -47,6 +47,19 @@ final class JobItems {
         return Sql.query(connection, OF_JOB + "descriptor <> '' order by job, item", JobItems::read, job);
     }
 
+    /** Returns the items with this MsgId that were to go to a trash queue. */
+    static List<JobItem> withId(Connection connection, String job, String messageId) throws SQLException {
+        return Sql.query(connection, OF_JOB + "message_id = ? and target <> '' order by job, item", JobItems::read, job,
+                messageId);
+    }
+
+    /** Returns the jobs that keep messages, and have an item with this MsgId. */
+    static List<String> jobsKeeping(Connection connection, String messageId) throws SQLException {
+        return Sql.query(connection, "select id from backstop_job j where kept_until is not null and exists (select 1 "
+                + "from backstop_job_item i where i.job = j.id and i.message_id = ?) order by kept_until",
+                row -> row.getString(1), messageId);
+    }
+
     static List<String> jobsWithMarks(Connection connection) throws SQLException {
         return Sql.query(connection, "select distinct job from backstop_job_item where descriptor <> ''",
                 row -> row.getString(1));

@@ -5,6 +5,7 @@ import static io.github.backstop.console.text.Wording.parameter;
 
 import io.github.backstop.common.log.Counted;
 import io.github.backstop.common.privacy.Privacy;
+import io.github.backstop.console.failures.DeletedMessage;
 import io.github.backstop.console.failures.MessageContents;
 import io.github.backstop.console.failures.MessageDetail;
 import io.github.backstop.console.failures.QueueRange;
@@ -20,6 +21,7 @@ import io.github.backstop.console.text.InvalidRequestException;
 import io.github.backstop.fleet.journal.Journal;
 import io.github.backstop.fleet.journal.MessageKey;
 import io.github.backstop.fleet.ports.PortRefusedException;
+import io.github.backstop.fleet.queues.Action;
 import io.github.backstop.fleet.queues.MessageContent;
 import io.github.backstop.fleet.queues.PortDirectory;
 import io.github.backstop.fleet.queues.PortRoute;
@@ -112,19 +114,59 @@ public final class QueueContents implements MessageContents {
         requester.requireOperator("download message bodies");
         Originals.require("download message bodies");
         JobItem kept = new Trash(ports, journal.database()).original(jobId);
-        Privacy privacy = Privacy.ofThisServer();
-        Originals.refuseIf(kept.port().isEmpty() ? privacy.hidesAnyPort() : privacy.hides(kept.port()), "download it");
-        try (QueueSession session = ports.open(ports.route(kept.actor(), kept.queueKey()), 0);
-                AuditTrail audit = audit(requester)) {
+        return downloadKept(kept, kept.port(), requester).orElseThrow(() -> Trash.noOriginal(jobId));
+    }
+
+    @Override
+    public DeletedMessage readDeleted(String id, int bodyBytes, Requester requester) {
+        checkLength(bodyBytes);
+        DeletedMessages.Found found = new DeletedMessages(ports, journal.database()).find(id);
+        JobItem item = found.item();
+        StoredJobs.Job job = found.job();
+        Privacy privacy = isHidden(found.port()) ? Privacy.ofThisServer().ofAnyPort() : Privacy.ofThisServer();
+        try (QueueSession session = open(item); AuditTrail audit = audit(requester)) {
+            MessageContent content = MaskedContent.read(session, item.source(), item.name(),
+                    requester.operator() ? bodyBytes : 0, privacy).orElseThrow(() -> DeletedMessages.notFound(id));
+            if (content.body().hasRemaining()) {
+                audit.add(item.port(), "read the body on " + item.queue(), item.messageId());
+            }
+            boolean spared = job.isUndone()
+                    || StoredFollowUps.restoredItems(journal.database(), job).contains(item.number());
+            return new DeletedMessage(found.port(), item.target(), item.queue(), job.id(),
+                    job.definition().action() == Action.EDIT, job.position().keptUntil().filter(any -> !spared),
+                    content, item.key());
+        }
+    }
+
+    @Override
+    public MessageContent downloadDeleted(String id, Requester requester) throws IOException {
+        requester.requireOperator("download message bodies");
+        Originals.require("download message bodies");
+        DeletedMessages.Found found = new DeletedMessages(ports, journal.database()).find(id);
+        return downloadKept(found.item(), found.port(), requester).orElseThrow(() -> DeletedMessages.notFound(id));
+    }
+
+    /** @param port empty if the message may be any port's */
+    private Optional<MessageContent> downloadKept(JobItem kept, String port, Requester requester) throws IOException {
+        Originals.refuseIf(isHidden(port), "download it");
+        try (QueueSession session = open(kept); AuditTrail audit = audit(requester)) {
             audit.add(kept.port(), "requested a download from " + kept.queue(), kept.messageId());
             ByteArrayOutputStream body = new ByteArrayOutputStream();
             MessageContent head = session.read(kept.source(), kept.name(), 0).orElse(null);
             if (head == null || !session.download(kept.source(), kept.name(), body)) {
-                throw Trash.noOriginal(jobId);
+                return Optional.empty();
             }
-            return new MessageContent(kept.messageId(), head.headers(), head.format(), head.text(), head.ccsid(),
-                    head.charset(), head.bodyLength(), ByteBuffer.wrap(body.toByteArray()));
+            return Optional.of(new MessageContent(kept.messageId(), head.headers(), head.format(), head.text(),
+                    head.ccsid(), head.charset(), head.bodyLength(), ByteBuffer.wrap(body.toByteArray())));
         }
+    }
+
+    private QueueSession open(JobItem item) {
+        return ports.open(ports.route(item.actor(), item.queueKey()), 0);
+    }
+
+    private static boolean isHidden(String port) {
+        return port.isEmpty() ? Privacy.ofThisServer().hidesAnyPort() : Privacy.ofThisServer().hides(port);
     }
 
     @Override

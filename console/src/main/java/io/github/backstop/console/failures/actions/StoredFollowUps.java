@@ -53,7 +53,7 @@ final class StoredFollowUps {
     }
 
     /** Returns the numbers of the job's items that somebody has tried to bring back singly. */
-    Set<Integer> restoredItems(StoredJobs.Job kept) {
+    static Set<Integer> restoredItems(SharedDatabase database, StoredJobs.Job kept) {
         return Set.copyOf(database.transaction(connection -> Sql.query(connection, "select item from "
                 + "backstop_job_followup where kept_job = ? and item is not null", row -> row.getInt(1), kept.id())));
     }

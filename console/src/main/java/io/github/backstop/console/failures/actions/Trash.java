@@ -36,11 +36,24 @@ final class Trash {
     /** Returns the items that bring them back, with the numbers that they have in this job. */
     List<JobItem> toRestore(StoredJobs.Job job) {
         List<JobItem> items = marked(job.id(), JobItem::source);
-        if (!unmarked.trashed(job.id()).isEmpty()) {
-            items.addAll(unmarked.toRestore(job.id(), others(job, any -> true),
-                    others(job, other -> other.definition().started().isAfter(job.definition().started()))));
+        items.addAll(unmarkedToRestore(job));
+        return items;
+    }
+
+    /** The same for those with one MsgId. */
+    List<JobItem> toRestore(StoredJobs.Job job, String messageId) {
+        List<JobItem> deleted = database.transaction(connection -> JobItems.withId(connection, job.id(), messageId));
+        List<JobItem> items = marked(job.id(), deleted.stream().filter(item -> item.descriptor().isPresent()).toList(),
+                JobItem::source);
+        if (deleted.stream().anyMatch(item -> item.descriptor().isEmpty())) {
+            unmarkedToRestore(job).stream().filter(item -> item.messageId().equals(messageId)).forEach(items::add);
         }
         return items;
+    }
+
+    private List<JobItem> unmarkedToRestore(StoredJobs.Job job) {
+        return unmarked.trashed(job.id()).isEmpty() ? List.of() : unmarked.toRestore(job.id(), others(job, any -> true),
+                others(job, other -> other.definition().started().isAfter(job.definition().started())));
     }
 
     /** Returns the items of their final delete. */
@@ -71,11 +84,14 @@ final class Trash {
                 .toList();
     }
 
-    /** Asks for each MsgId, so other jobs' messages cost nothing. The mark decides, whatever the job has recorded. */
     private List<JobItem> marked(String job, Function<JobItem, String> target) {
-        Map<List<String>, List<JobItem>> byQueue = database.transaction(connection -> JobItems.marked(connection, job))
-                .stream().collect(Collectors.groupingBy(item -> List.of(item.actor(), item.target(),
-                        FailureQueue.queueManagerIdOf(item.queueKey()))));
+        return marked(job, database.transaction(connection -> JobItems.marked(connection, job)), target);
+    }
+
+    /** Asks for each MsgId, so other jobs' messages cost nothing. The mark decides, whatever the job has recorded. */
+    private List<JobItem> marked(String job, List<JobItem> deleted, Function<JobItem, String> target) {
+        Map<List<String>, List<JobItem>> byQueue = deleted.stream().collect(Collectors.groupingBy(
+                item -> List.of(item.actor(), item.target(), FailureQueue.queueManagerIdOf(item.queueKey()))));
         List<JobItem> found = new ArrayList<>();
         try (SessionGroup sessions = new SessionGroup(ports, 0)) {
             for (List<JobItem> together : byQueue.values()) {

@@ -78,7 +78,7 @@ final class TrashKeeper {
             return;
         }
         List<JobItem> left = trash.toPurge(job);
-        Set<Integer> wanted = followUps.restoredItems(job);
+        Set<Integer> wanted = StoredFollowUps.restoredItems(context.journal().database(), job);
         List<JobItem> due = left.stream().filter(item -> !job.isUndone() && !wanted.contains(item.number())).toList();
         if (!due.isEmpty()) {
             purge(job, due);

@@ -45,6 +45,18 @@ final class Undos {
         return undo;
     }
 
+    /** It takes none of the places for jobs, and returns when it has ended. The delete's other messages are purged. */
+    JobStatus ofOne(DeletedMessages.Found message, String operator) {
+        StoredJobs.Job delete = message.job();
+        requireUndoable(delete);
+        local.requirePorts(delete.definition());
+        List<JobItem> items = JobItem.numbered(List.of(message.item()));
+        JobDefinition job = JobDefinition.ofAll(Action.UNDO, operator, items, context.indexer().now())
+                .ofPorts(message.port().isEmpty() ? delete.definition().ports() : List.of(message.port()));
+        return local.startAndAwait(job, JobPosition.start(0),
+                store(delete, Optional.of(message.item().number()), job, items));
+    }
+
     private static void requireUndoable(StoredJobs.Job job) {
         if (job.definition().action() != Action.DELETE || job.position().keptUntil().isEmpty()) {
             throw new PortRefusedException("Job " + job.id() + " cannot be undone. Only a delete can, and only while "

@@ -2,6 +2,7 @@
 package io.github.backstop.console.pages.failure;
 
 import io.github.backstop.console.failures.BulkJobs;
+import io.github.backstop.console.failures.DeletedMessage;
 import io.github.backstop.console.failures.FailedMessage;
 import io.github.backstop.console.failures.MessageContents;
 import io.github.backstop.console.failures.MessageDetail;
@@ -15,13 +16,15 @@ import io.github.backstop.console.privacy.Originals;
 import io.github.backstop.fleet.journal.Journal;
 import io.github.backstop.fleet.journal.JournalEntry;
 import io.github.backstop.fleet.journal.JournalUnavailableException;
+import io.github.backstop.fleet.journal.MessageKey;
+import io.github.backstop.fleet.queues.MessageContent;
 import jakarta.inject.Inject;
 import jakarta.servlet.annotation.WebServlet;
 import java.util.List;
 import java.util.Optional;
 
-/** One failed message, to read or to edit. */
-@WebServlet({"/message", "/edit"})
+/** One failed message, to read or to edit, or a deleted one. */
+@WebServlet({"/message", "/edit", "/deleted"})
 public class MessageServlet extends ViewServlet {
 
     private static final long serialVersionUID = 1L;
@@ -40,26 +43,52 @@ public class MessageServlet extends ViewServlet {
      */
     public record Editor(Visit visit, FailedMessage message, Optional<EditableText> text, boolean textFile) { }
 
+    /** A message on a trash queue. */
+    public record Deleted(Visit visit, DeletedMessage message, BodyView body, Optional<List<JournalEntry>> attempts) { }
+
     @Override
     protected View view(Visit visit) {
-        return visit.link().path().equals("edit") ? new View("failure/edit", editor(visit))
-                : new View("failure/message", page(visit));
+        return switch (visit.link().path()) {
+            case "edit" -> new View("failure/edit", editor(visit));
+            case "deleted" -> new View("failure/deleted", deleted(visit));
+            default -> new View("failure/message", page(visit));
+        };
     }
 
     private Page page(Visit visit) {
-        boolean whole = visit.choice("whole", "false", "true").equals("true");
-        String mode = whole ? visit.choice("view", "text") : visit.choice("view", "", "formatted", "text", "hex");
-        MessageDetail detail = contents.read(visit.get("id"),
-                whole ? MessageContents.MAX_BODY_BYTES : BodyView.PREVIEW_BYTES, visit.requester());
-        String charset = Format.or(visit.get("charset"), detail.content().charset());
-        BodyView body = BodyView.of(detail.content().bytes(), detail.content().isComplete(), charset, mode);
-        return new Page(visit, detail, body, attempts(visit, detail), jobs.isEditEnabled() && Originals.areAllowed());
+        String mode = mode(visit);
+        MessageDetail detail = contents.read(visit.get("id"), bodyBytes(visit), visit.requester());
+        return new Page(visit, detail, body(visit, detail.content(), mode), attempts(visit, detail.journalKey()),
+                jobs.isEditEnabled() && Originals.areAllowed());
     }
 
-    private Optional<List<JournalEntry>> attempts(Visit visit, MessageDetail detail) {
+    private Deleted deleted(Visit visit) {
+        String mode = mode(visit);
+        DeletedMessage message = contents.readDeleted(visit.get("id"), bodyBytes(visit), visit.requester());
+        return new Deleted(visit, message, body(visit, message.content(), mode), attempts(visit, message.journalKey()));
+    }
+
+    private static boolean isWhole(Visit visit) {
+        return visit.choice("whole", "false", "true").equals("true");
+    }
+
+    private static String mode(Visit visit) {
+        return isWhole(visit) ? visit.choice("view", "text") : visit.choice("view", "", "formatted", "text", "hex");
+    }
+
+    private static int bodyBytes(Visit visit) {
+        return isWhole(visit) ? MessageContents.MAX_BODY_BYTES : BodyView.PREVIEW_BYTES;
+    }
+
+    private static BodyView body(Visit visit, MessageContent content, String mode) {
+        String charset = Format.or(visit.get("charset"), content.charset());
+        return BodyView.of(content.bytes(), content.isComplete(), charset, mode);
+    }
+
+    private Optional<List<JournalEntry>> attempts(Visit visit, MessageKey message) {
         try {
             // a copy of the message may have failed on another port
-            return Optional.of(journal.failures(detail.journalKey()).stream()
+            return Optional.of(journal.failures(message).stream()
                     .filter(entry -> visit.caller().sees(entry.port())).toList());
         } catch (JournalUnavailableException unavailable) {
             return Optional.empty();

@@ -15,6 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -38,7 +39,7 @@ final class JobLedger {
         /** For an undo, its delete. */
         Request undoes;
         /** Empty if it is for all messages. */
-        String onlyMessageId = "";
+        Optional<Message> only = Optional.empty();
         long acceptedAt = NEVER;
         long cancelledFrom = NEVER;
         /** Whether a restore may have taken some of the job's record. */
@@ -85,6 +86,10 @@ final class JobLedger {
 
     Request requestOf(JobStatus job) {
         return requests.get(job.operator());
+    }
+
+    Request deleteOf(Message message) {
+        return kept.get(message).delete();
     }
 
     boolean hasUndo(Request delete) {
@@ -153,7 +158,7 @@ final class JobLedger {
     }
 
     private static boolean isFor(Request undo, Message message) {
-        return undo.onlyMessageId.isEmpty() || undo.onlyMessageId.equals(message.id);
+        return undo.only.orElse(message) == message;
     }
 
     void checkCounts(List<JobStatus> jobs) {

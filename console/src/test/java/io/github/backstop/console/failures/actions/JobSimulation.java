@@ -4,6 +4,7 @@ package io.github.backstop.console.failures.actions;
 import static io.github.backstop.console.failures.actions.SimulatedQueueManager.BACKOUT;
 import static io.github.backstop.console.failures.actions.SimulatedQueueManager.INPUT;
 import static io.github.backstop.console.failures.actions.SimulatedQueueManager.OTHER;
+import static io.github.backstop.console.failures.actions.SimulatedQueueManager.TRASH;
 
 import io.github.backstop.console.failures.BulkJobs;
 import io.github.backstop.console.failures.JobRequest;
@@ -14,6 +15,7 @@ import io.github.backstop.console.failures.QueueRange;
 import io.github.backstop.console.failures.Requester;
 import io.github.backstop.console.failures.Selection;
 import io.github.backstop.console.failures.actions.JobLedger.Request;
+import io.github.backstop.console.failures.actions.SimulatedQueueManager.Message;
 import io.github.backstop.console.text.InvalidRequestException;
 import io.github.backstop.console.text.RefusedRequestException;
 import io.github.backstop.fleet.journal.JournalUnavailableException;
@@ -95,7 +97,7 @@ final class JobSimulation {
     }
 
     private void operate() {
-        switch (random.nextInt(15)) {
+        switch (random.nextInt(16)) {
             case 0, 1, 2 -> start(Action.DELETE, "", false);
             case 3, 4 -> start(Action.DELETE, "", true);
             case 5 -> start(random.nextBoolean() ? Action.MOVE : Action.RESEND, OTHER, false);
@@ -104,6 +106,7 @@ final class JobSimulation {
             case 10, 11 -> any(job -> job.ended().isEmpty()).ifPresent(this::cancel);
             case 12 -> any(JobStatus::resumable).ifPresent(this::resume);
             case 13 -> haveSecondThoughts();
+            case 14 -> restoreOne();
             default -> faults.strike(faults.anyServer());
         }
     }
@@ -137,6 +140,22 @@ final class JobSimulation {
         request.undoes = ledger.requestOf(delete);
         ask(request, "undo for " + delete.operator(), jobs -> {
             jobs.undo(delete.id(), requester(request));
+            request.acceptedAt = request.rolledBack ? request.acceptedAt : time.millis();
+        });
+    }
+
+    private void restoreOne() {
+        List<Message> trash = queues.browse(TRASH);
+        if (trash.isEmpty()) {
+            return;
+        }
+        Message message = trash.get(random.nextInt(trash.size()));
+        String name = message.name();
+        Request request = ledger.newRequest();
+        request.undoes = ledger.deleteOf(message);
+        request.only = Optional.of(message);
+        ask(request, "restore " + message, jobs -> {
+            jobs.restore(name, requester(request));
             request.acceptedAt = request.rolledBack ? request.acceptedAt : time.millis();
         });
     }

@@ -16,11 +16,15 @@ import java.io.IOException;
 public record MessagePages(MessageContents contents, BulkJobs jobs, Journal journal) {
 
     public String html(String id, Caller caller) throws IOException {
+        return html("/message", id, caller);
+    }
+
+    public String html(String page, String id, Caller caller) throws IOException {
         MessageServlet servlet = new MessageServlet();
         servlet.contents = contents;
         servlet.jobs = jobs;
         servlet.journal = journal;
-        Http http = Http.get("/message", null).parameter("id", id).as(caller);
+        Http http = Http.get(page, null).parameter("id", id).as(caller);
         servlet.doGet(http.request(), http.response());
         return http.body.toString();
     }
