@@ -104,7 +104,7 @@ public class DeadLetterResource {
 
     @POST
     @Path(ConsoleApi.PORT + "/redrive")
-    @Operation(summary = "Start a job that redrives the matching dead letters, each in its own unit of work.")
+    @Operation(summary = "Start a job that redrives the matching dead letters.")
     public Message startRedrive(@PathParam("port") String port, @BeanParam RedriveParameters parameters) {
         return new PortAudit(request, port, "redrive all").run(operator -> {
             RedriveWish wish = parameters.forMessage("");
@@ -122,7 +122,7 @@ public class DeadLetterResource {
 
     @POST
     @Path(ConsoleApi.PORT + "/redrive/cancel")
-    @Operation(summary = "End the redrive after its current message.")
+    @Operation(summary = "End the redrive after its current batch.")
     public Message cancelRedrive(@PathParam("port") String port) {
         return new PortAudit(request, port, "cancel redrive").run(operator -> letters.cancel(port, operator));
     }

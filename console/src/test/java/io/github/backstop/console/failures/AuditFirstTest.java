@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 class AuditFirstTest extends Incident {
     private static final Set<String> CHANGES =
             Set.of("handleMessage", "resendMessage", "redrive", "workOn", "workOnListed", "editAndKeep",
-                    "moveAs");
+                    "transferAll");
 
     private final List<String> announced = new CopyOnWriteArrayList<>();
     private volatile Runnable afterAnnouncement = () -> { };

@@ -72,9 +72,9 @@ class SharedJobsTest extends FleetIncident {
         }
     }
 
-    /** Loses the database and stands still just after a transfer, which is all that others see of a killed server. */
+    /** Loses the database and stands still just after a batch, which is all that others see of a killed server. */
     private void freeze(String operation) {
-        if (List.of("transfer", "moveAs").contains(operation) && transfers.incrementAndGet() == freezeAfter) {
+        if (operation.equals("transferAll") && transfers.incrementAndGet() == freezeAfter) {
             POSTGRES.cut("two", true);
             thawed.join();
         }
@@ -86,12 +86,12 @@ class SharedJobsTest extends FleetIncident {
         startedPort("ORDERS", 5);
         sender.put("BOQ", 130, i -> Sender.jms("ORDERS", "", "order " + i));
         List<String> ids = list(MessageQuery.ALL).stream().map(FailedMessage::messageId).toList();
-        freezeAfter = 33;
+        freezeAfter = 2;
 
         JobStatus job = second.jobs().start(resendTo("LP.ORDERS", EVERYTHING), OPERATOR);
         await().until(() -> transfers.get() == freezeAfter);
 
-        assertThat(audit(job)).containsAll(ids.subList(0, freezeAfter));
+        assertThat(audit(job)).containsAll(ids.subList(0, 50));
         assertThat(takenOver(job)).extracting(JobStatus::state, end -> end.done() + end.inDoubt(),
                 JobStatus::gone, JobStatus::complete).containsExactly(JobState.DONE, 130, 0, false);
         await().until(() -> jobs.status(job.id()).waiting() == 0 && processed.size() == 130);
@@ -108,7 +108,7 @@ class SharedJobsTest extends FleetIncident {
         Ports.awaitState("LP.ORDERS", "STOPPED");
         sender.put("BOQ", 4, i -> Sender.jms("ORDERS", "", "order " + i));
         freezeAfter = 3;
-        JobStatus job = second.jobs().start(new JobRequest(RESEND, EVERYTHING, "ORDERS", 0, 2, false, false),
+        JobStatus job = second.jobs().start(new JobRequest(RESEND, EVERYTHING, "ORDERS", 0, 1, false, false),
                 OPERATOR);
         await().until(() -> transfers.get() == freezeAfter);
         MQQueue input = sender.connection().accessQueue("ORDERS", CMQC.MQOO_INPUT_SHARED);
@@ -135,7 +135,7 @@ class SharedJobsTest extends FleetIncident {
         stoppedPort("ORDERS");
         sender.put("BOQ", 70, i -> Sender.text("order " + i));
         List<String> before = bodies("BOQ");
-        freezeAfter = 20;
+        freezeAfter = 1;
         JobStatus job = second.jobs().start(request(MOVE, EVERYTHING, "OTHER"), OPERATOR);
         await().until(() -> transfers.get() == freezeAfter);
         JobStatus finished = takenOver(job);
@@ -152,7 +152,7 @@ class SharedJobsTest extends FleetIncident {
     void aKilledServersDeleteIsCompleteOnTheOtherBecauseTheTrashHasItsMarks() throws Exception {
         stoppedPort("ORDERS");
         sender.put("BOQ", 70, i -> Sender.text("order " + i));
-        freezeAfter = 20;
+        freezeAfter = 1;
         JobStatus job = second.jobs().start(request(DELETE, EVERYTHING, ""), OPERATOR);
         await().until(() -> transfers.get() == freezeAfter);
 
@@ -222,16 +222,16 @@ class SharedJobsTest extends FleetIncident {
         sender.put("DLQ", 70, i -> Sender.dead(i % 7 == 0 ? 2085 : 2053, "OTHER", "QM1", 0, Sender.text("order " + i)));
         List<String> ids = list(MessageQuery.ALL).stream().filter(row -> row.cause().reasonCode() == 2053)
                 .map(FailedMessage::messageId).toList();
-        freezeAfter = 20;
+        freezeAfter = 1;
 
         assertThat(two.send("POST /ports/LP.ORDERS/redrive?filter=REASON(2053)")).startsWith("200");
         await().until(() -> transfers.get() == freezeAfter);
 
         JobStatus job = jobs.recent().jobs().get(0);
-        assertThat(audit(job)).containsAll(ids.subList(0, freezeAfter));
+        assertThat(audit(job)).containsAll(ids.subList(0, 50));
         assertThat(redrive().state()).isIn("RUNNING", "DONE");
         takenOver(job);
-        await().until(this::redrive, new RedriveStatus("", 60, 40, 0, 70, "DONE")::equals); // 20 are in doubt
+        await().until(this::redrive, new RedriveStatus("", 60, 10, 0, 70, "DONE")::equals); // 50 are in doubt
         assertThat(bodies("OTHER")).hasSize(60).doesNotHaveDuplicates().startsWith("order 1");
         assertThat(depth("DLQ")).isEqualTo(10);
         assertThat(audit(job)).as("outcomes, and no announcements").containsExactlyInAnyOrderElementsOf(ids);

@@ -7,16 +7,20 @@ import com.ibm.mq.constants.CMQC;
 import io.github.backstop.connector.move.MessageName;
 import io.github.backstop.connector.move.QueueCursor;
 import io.github.backstop.dlq.Pace;
+import io.github.backstop.port.management.Transfer;
 import io.github.backstop.runtime.PortTime;
 import java.time.Duration;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.locks.ReentrantLock;
 
 /** One connection and its open queues. Calls run one at a time; any thread may close it. */
 final class QueueSession {
     private static final int MAX_OPEN_QUEUES = 16;
+    private static final int MAX_REMEMBERED = 100;
 
     interface Call<T> {
         T on(QueueSession session) throws MQException;
@@ -33,6 +37,7 @@ final class QueueSession {
     // guarded by lock; least recently used first
     private final Map<Handle, OpenQueue> queues = new LinkedHashMap<>(MAX_OPEN_QUEUES, 1, true);
     private Optional<BrowsedMessage> lastRead = Optional.empty();
+    private final Set<Transfer> lastMade = new LinkedHashSet<>();
 
     QueueSession(MQQueueManager manager, double perSecond, PortTime time) {
         this.time = time;
@@ -94,6 +99,18 @@ final class QueueSession {
 
     BrowsedMessage lastRead() {
         return lastRead.orElseThrow(() -> new IllegalStateException("No message has been read in this session."));
+    }
+
+    /** Remembers a transfer, because the answer may be lost on its way to another server, which then asks again. */
+    void made(Transfer transfer) {
+        lastMade.add(transfer);
+        if (lastMade.size() > MAX_REMEMBERED) {
+            lastMade.remove(lastMade.iterator().next());
+        }
+    }
+
+    boolean hasMade(Transfer transfer) {
+        return lastMade.contains(transfer);
     }
 
     boolean isIdleFor(Duration period) {

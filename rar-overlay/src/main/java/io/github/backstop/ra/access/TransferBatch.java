@@ -44,13 +44,24 @@ final class TransferBatch {
         boolean singly = session.hasRateLimit() || transfers.stream().anyMatch(Transfer::dryRun);
         while (results.size() < transfers.size() && !hasEnded()) {
             int next = results.size();
-            if (singly) {
-                results.add(Transfers.perform(session, names.get(next), transfers.get(next), descriptor(next)));
+            if (session.hasMade(transfers.get(next))) {
+                results.add(new TransferResult(Status.DONE, ""));
+            } else if (singly) {
+                add(Transfers.perform(session, names.get(next), transfers.get(next), descriptor(next)), session);
             } else {
                 moveUpToAGap(session);
             }
         }
         return results;
+    }
+
+    private void add(TransferResult result, QueueSession session) {
+        Transfer transfer = transfers.get(results.size());
+        boolean exact = !names.get(results.size()).qualifier().isEmpty(); // a bare id may mean a new message later
+        if (result.status() == Status.DONE && exact && !transfer.dryRun()) {
+            session.made(transfer);
+        }
+        results.add(result);
     }
 
     private boolean hasEnded() {
@@ -73,7 +84,7 @@ final class TransferBatch {
             for (MoveResult result : queue.moveFirst(moves, PortInputs::ofThisServer)) {
                 moves.remove(0);
                 Transfer transfer = transfers.get(results.size());
-                results.add(Transfers.result(result, transfer.action().name().toLowerCase(Locale.ROOT), transfer));
+                add(Transfers.result(result, transfer.action().name().toLowerCase(Locale.ROOT), transfer), session);
             }
         }
         if (results.size() < transfers.size() && !hasEnded()) {

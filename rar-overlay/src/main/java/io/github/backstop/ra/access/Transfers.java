@@ -48,25 +48,27 @@ final class Transfers {
             reason = e.getReason();
         }
         if (reason == CMQC.MQRC_NONE) {
-            reason = refusalOfAnyPut(session.manager(), MessageOrigin.resolve(session.manager(), queue));
+            reason = room(session.manager(), queue).map(places -> places > 0 ? CMQC.MQRC_NONE : CMQC.MQRC_Q_FULL)
+                    .orElse(CMQC.MQRC_PUT_INHIBITED);
         }
         return reason == CMQC.MQRC_NONE ? "" : Reasons.describe(reason);
     }
 
-    /** A refused put would raise the BackoutCount of each message of the job. */
-    private static int refusalOfAnyPut(MQQueueManager manager, String base) {
+    /** Returns how many more messages the queue takes; empty if it is put-disabled. */
+    static Optional<Integer> room(MQQueueManager manager, String name) throws MQException {
+        String base = MessageOrigin.resolve(manager, name);
         try {
             MQQueue queue = manager.accessQueue(base, CMQC.MQOO_INQUIRE);
             try {
                 if (queue.getInhibitPut() == CMQC.MQQA_PUT_INHIBITED) {
-                    return CMQC.MQRC_PUT_INHIBITED;
+                    return Optional.empty();
                 }
-                return queue.getCurrentDepth() >= queue.getMaximumDepth() ? CMQC.MQRC_Q_FULL : CMQC.MQRC_NONE;
+                return Optional.of(Math.max(0, queue.getMaximumDepth() - queue.getCurrentDepth()));
             } finally {
                 queue.close();
             }
         } catch (MQException grantedOnTheAliasAlone) {
-            return CMQC.MQRC_NONE;
+            return Optional.of(Integer.MAX_VALUE);
         }
     }
 

@@ -131,7 +131,8 @@ abstract class CorpusContract extends Site<Broker> {
     private static void actOnAll(Action action) {
         try (QueueSession session = console(ORDERS)) {
             for (ScannedMessage row : scan(ORDERS, ContentFilter.NONE)) {
-                assertThat(session.transfer(Transfer.of(action, BACKOUT, row.name(), ORDERS, false, "olga")))
+                Transfer transfer = Transfer.of(action, BACKOUT, row.name(), ORDERS, false, "olga");
+                assertThat(session.transferAll(List.of(transfer), List.of()).get(0))
                         .isEqualTo(new TransferResult(TransferResult.Status.DONE, ""));
             }
         }

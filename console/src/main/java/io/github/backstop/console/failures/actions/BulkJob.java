@@ -28,6 +28,7 @@ import java.util.function.Supplier;
 final class BulkJob implements Runnable {
     private static final int BATCH = 50;
     private static final Duration RETRY = Duration.ofSeconds(1);
+    private static final int RELAY_POLLS = 30;
     private static final Duration INDEX_PATIENCE = Duration.ofSeconds(20);
 
     /** The run can record nothing more, so it must touch nothing more. */
@@ -48,6 +49,8 @@ final class BulkJob implements Runnable {
     private final Map<List<String>, ResendFollower> followers = new HashMap<>();
     private final RedriveReport report;
     private final boolean continued;
+    private int outages;
+    private int retriedAt = -1;
     private volatile boolean cancelled;
     private volatile JobPosition saved;
     private volatile Instant savedAt;
@@ -96,7 +99,7 @@ final class BulkJob implements Runnable {
         halt();
     }
 
-    /** Ends this run after its current message, and leaves a stored job to another server or a later start. */
+    /** Ends this run after its current batch, and leaves a stored job to another server or a later start. */
     void suspend() {
         suspended.complete(null);
         halt();
@@ -166,19 +169,48 @@ final class BulkJob implements Runnable {
             if (halted.isDone()) {
                 return JobState.CANCELLED;
             }
-            if (job.keepsMessages()) {
-                batch = TrashMark.describe(batch, transfers::session);
+            try {
+                if (job.keepsMessages()) {
+                    batch = TrashMark.describe(batch, transfers::session);
+                }
+                save(batch);
+                state = process(batch);
+            } catch (PortRefusedException e) {
+                if (!awaitRelay()) {
+                    throw e;
+                }
             }
-            save(batch);
-            state = process(batch);
         }
         return state;
     }
 
+    /**
+     * A call of another server's port fails while the database is away, and until that server has found it again.
+     * Returns whether to try again. Its session then tells which messages it had moved.
+     */
+    private boolean awaitRelay() {
+        if (!transfers.mayBeRelayed() || halted.isDone()) {
+            return false;
+        }
+        int outagesBefore = outages;
+        for (int poll = 0; poll < RELAY_POLLS && !context.threads().await(halted, RETRY); poll++) {
+            patiently(() -> log.items(0, 1));
+            if (transfers.reachAgain()) {
+                boolean again = outages > outagesBefore || retriedAt != progress.next();
+                retriedAt = progress.next();
+                return again;
+            }
+        }
+        return false;
+    }
+
     /** Moves the announced messages. If it leaves some and returns RUNNING, those are announced again. */
     private JobState process(List<JobItem> batch) {
-        for (JobItem item : batch) {
-            String refusal = refusing.reason(item).orElse(item.refusal());
+        int start = batch.get(0).number();
+        while (progress.next() < start + batch.size()) {
+            List<JobItem> rest = batch.subList(progress.next() - start, batch.size());
+            JobItem item = rest.get(0);
+            String refusal = refusal(item);
             if (item.isMissing()) {
                 progress.notFound(item);
                 continue;
@@ -202,7 +234,7 @@ final class BulkJob implements Runnable {
             } else if (!log.isConfirmed()) {
                 return JobState.RUNNING;
             }
-            JobState state = noRoom.isEmpty() ? record(item, send(item)) : refuse(item, noRoom.get());
+            JobState state = noRoom.isEmpty() ? send(together(rest)) : refuse(item, noRoom.get());
             if (state != JobState.RUNNING) {
                 return state;
             }
@@ -241,13 +273,32 @@ final class BulkJob implements Runnable {
         }
     }
 
-    private TransferResult send(JobItem item) {
+    private String refusal(JobItem item) {
+        return refusing.reason(item).orElse(item.refusal());
+    }
+
+    private List<JobItem> together(List<JobItem> rest) {
+        JobItem first = rest.get(0);
+        int most = job.isResend() ? Math.min(rest.size(), follower(first).room()) : rest.size();
+        return transfers.together(rest.subList(0, most), item -> !item.isMissing() && refusal(item).isEmpty()
+                && (!job.isResend() || item.target().equals(first.target())));
+    }
+
+    /** Returns RUNNING if the job goes on. */
+    private JobState send(List<JobItem> items) {
+        int recorded = 0;
         try {
-            return transfers.send(item);
+            JobState state = JobState.RUNNING;
+            for (TransferResult result : transfers.send(items)) {
+                state = record(items.get(recorded), result); // only the last can end the job
+                recorded++;
+            }
+            return state;
         } catch (PortRefusedException e) {
-            progress.interrupted(item);
-            throw new PortRefusedException("Queue " + item.source() + ", message " + item.name() + ": "
-                    + e.getMessage());
+            List<JobItem> open = items.subList(recorded, items.size());
+            open.forEach(progress::interrupted);
+            throw new PortRefusedException("Queue " + open.get(0).source() + ", message " + open.get(0).name()
+                    + (open.size() > 1 ? " and the next " + (open.size() - 1) : "") + ": " + e.getMessage());
         }
     }
 
@@ -333,6 +384,7 @@ final class BulkJob implements Runnable {
                 return call.get();
             } catch (JournalUnavailableException down) {
                 if (first) {
+                    outages++;
                     JobMessage.WAITING.log(job.id(), down.sentence().whole());
                 }
                 if (context.threads().await(suspended, RETRY) || Thread.currentThread().isInterrupted()) {

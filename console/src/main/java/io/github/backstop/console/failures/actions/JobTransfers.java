@@ -8,12 +8,14 @@ import io.github.backstop.fleet.queues.PortRoute;
 import io.github.backstop.fleet.queues.QueueSession;
 import io.github.backstop.fleet.queues.SessionGroup;
 import io.github.backstop.fleet.queues.TrashAccess;
-import io.github.backstop.port.management.Transfer;
+import io.github.backstop.port.management.Descriptor;
 import io.github.backstop.port.management.TransferResult;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** The calls with which one run of a job moves its messages. Only the job's thread makes them; any may close it. */
 final class JobTransfers implements AutoCloseable {
@@ -55,26 +57,75 @@ final class JobTransfers implements AutoCloseable {
             return Optional.empty();
         }
         TrashAccess trash = session(item).trash();
-        List<String> queue = List.of(FailureQueue.queueManagerIdOf(item.queueKey()), item.target());
+        List<String> queue = trashOf(item);
         int left = room.getOrDefault(queue, 0);
         if (left <= 0) {
-            left = trash.problem(item.target()).isEmpty() ? 1 : 0;
+            left = trash.room(item.target());
         }
         room.put(queue, left - 1);
         String problem = left > 0 ? "" : trash.problem(item.target());
         return problem.isEmpty() ? Optional.empty() : Optional.of("queue " + item.target() + ": " + problem);
     }
 
-    TransferResult send(JobItem item) {
-        QueueSession session = session(item);
-        Transfer transfer = item.transfer(job.action(), job.dryRun(), operator);
-        if (job.action() == Action.UNDO && item.descriptor().isPresent()) {
-            return session.trash().moveAs(transfer, item.descriptor().get());
-        } else if (!goesToTrash(item)) {
-            return session.transfer(transfer);
+    /**
+     * Returns the first items, as far as one call can take them. The first has taken its room on a trash queue.
+     *
+     * @param mayFollow whether the job would send an item right after the first
+     */
+    List<JobItem> together(List<JobItem> items, Predicate<JobItem> mayFollow) {
+        JobItem first = items.get(0);
+        // The adapter knows only its own server's ports.
+        if (route(first).wrapped() || ports.isKnownInput(first.source()) || ports.isKnownInput(first.queue())) {
+            return List.of(first);
         }
-        return item.descriptor().isPresent() ? session.trash().moveAs(transfer, TrashMark.of(job.id(), item))
-                : new TransferResult(TransferResult.Status.GONE, "");
+        int count = 1;
+        while (count < items.size() && isAlike(first, items.get(count)) && mayFollow.test(items.get(count))
+                && takeKnownRoom(items.get(count))) {
+            count++;
+        }
+        return items.subList(0, count);
+    }
+
+    private boolean isAlike(JobItem first, JobItem item) {
+        boolean sameQueue = item.actor().equals(first.actor()) && item.queueKey().equals(first.queueKey())
+                && item.source().equals(first.source());
+        return sameQueue && goesToTrash(item) == goesToTrash(first)
+                && item.descriptor().isPresent() == first.descriptor().isPresent();
+    }
+
+    /** Does not ask the queue, whose answer would leave out the messages of the same call. */
+    private boolean takeKnownRoom(JobItem item) {
+        return !goesToTrash(item) || room.merge(trashOf(item), -1, Integer::sum) >= 0;
+    }
+
+    private static List<String> trashOf(JobItem item) {
+        return List.of(FailureQueue.queueManagerIdOf(item.queueKey()), item.target());
+    }
+
+    /** Takes what {@link #together} has returned. Returns the results of the first items, up to a refusal. */
+    List<TransferResult> send(List<JobItem> items) {
+        JobItem first = items.get(0);
+        List<Descriptor> descriptors = List.of();
+        if (goesToTrash(first) && first.descriptor().isEmpty()) { // they had gone before they could be described
+            return Collections.nCopies(items.size(), new TransferResult(TransferResult.Status.GONE, ""));
+        } else if (goesToTrash(first)) {
+            descriptors = items.stream().map(item -> TrashMark.of(job.id(), item)).toList();
+        } else if (job.action() == Action.UNDO) {
+            descriptors = items.stream().flatMap(item -> item.descriptor().stream()).toList();
+        }
+        return session(first).transferAll(
+                items.stream().map(item -> item.transfer(job.action(), job.dryRun(), operator)).toList(), descriptors);
+    }
+
+    /** Returns whether a call for this job may go through the journal's database to another server. */
+    boolean mayBeRelayed() {
+        return !ports.names().containsAll(job.actors());
+    }
+
+    /** Returns whether some server answers for each of the job's ports. A connect that has failed is tried again. */
+    boolean reachAgain() {
+        sessions.forgetFailures();
+        return job.actors().stream().allMatch(ports::isReachable);
     }
 
     /** Its mark on the trash queue proves that an earlier run has moved it. */

@@ -101,6 +101,14 @@ final class ResendFollower {
         adopted.add(item);
     }
 
+    /** Returns how many messages may be sent before {@link #mustWait} has to be asked again. */
+    int room() {
+        if (!mayStop || phase == Phase.UNCHECKED) {
+            return Integer.MAX_VALUE;
+        }
+        return Math.max(1, sent < TRIAL ? TRIAL - sent : WINDOW - waiting.size());
+    }
+
     boolean mustWait() {
         return phase == Phase.TRIAL || phase == Phase.WINDOW_FULL;
     }

@@ -103,20 +103,33 @@ final class SimulatedQueueAccess {
         sessions.get(Integer.parseInt(session)).closed.complete(null);
     }
 
-    public TransferResult transfer(String session, Transfer transfer) {
-        return move(session, transfer, Optional.empty());
-    }
-
-    public TransferResult moveAs(String session, Transfer transfer, Descriptor descriptor) {
-        return move(session, transfer, Optional.of(descriptor));
-    }
-
-    private TransferResult move(String id, Transfer transfer, Optional<Descriptor> descriptor) {
-        JobLedger.Call call = ledger.call(transfer.operator(), process, id);
+    /** As the adapter does, it moves the first message alone, and then the others together unless there is a rate. */
+    public List<TransferResult> transferAll(String id, List<Transfer> transfers, List<Descriptor> descriptors) {
+        JobLedger.Call call = ledger.call(transfers.get(0).operator(), process, id);
         Session session = call(id);
-        if (!awaitTurn(session)) {
-            return new TransferResult(Status.CANCELLED, "");
+        List<TransferResult> results = new ArrayList<>();
+        for (Transfer transfer : transfers) {
+            boolean full = !transfer.target().isEmpty() && queues.room(transfer.target()) == 0;
+            if (!session.unitOfWork.isEmpty() && (results.size() == 1 || session.pauseMillis > 0 || full)) {
+                commit(session, call);
+            }
+            if (session.unitOfWork.isEmpty() && !awaitTurn(session)) {
+                results.add(new TransferResult(Status.CANCELLED, ""));
+                break;
+            }
+            Optional<Descriptor> descriptor = descriptors.stream().skip(results.size()).findFirst();
+            TransferResult result = move(session, call, transfer, descriptor);
+            results.add(result);
+            if (result.status() == Status.REFUSED) {
+                break;
+            }
         }
+        commit(session, call);
+        return results;
+    }
+
+    private TransferResult move(Session session, JobLedger.Call call, Transfer transfer,
+            Optional<Descriptor> descriptor) {
         Optional<Message> message = find(transfer.queue(), transfer.name()).stream().findFirst();
         if (message.isEmpty()) {
             return new TransferResult(Status.GONE, "");
@@ -126,7 +139,6 @@ final class SimulatedQueueAccess {
             return new TransferResult(Status.REFUSED, "queue " + transfer.target() + ": " + FULL);
         }
         begin(session, new Move(message.get(), transfer.target(), descriptor.orElse(message.get().descriptor)));
-        commit(session, call);
         return new TransferResult(Status.DONE, "");
     }
 
@@ -199,6 +211,11 @@ final class SimulatedQueueAccess {
     public List<String> names(String session, String queue, String messageId) {
         call(session);
         return find(queue, messageId).stream().map(Message::name).toList();
+    }
+
+    public List<String> messageIds(String session, String queue, int most) {
+        call(session);
+        return queues.browse(queue).stream().limit(most).map(message -> message.id).toList();
     }
 
     public List<Described> descriptors(String session, String queue, List<String> names) {

@@ -117,6 +117,12 @@ public final class Fleet implements OtherPorts, AutoCloseable {
     }
 
     @Override
+    public Set<String> inputQueues() {
+        return known.all().values().stream().flatMap(port -> Stream.of(port.destination(), port.queues().input()))
+                .filter(queue -> !queue.isEmpty()).collect(Collectors.toSet());
+    }
+
+    @Override
     public Map<String, StandIn> standIns() {
         List<PortView> own = recent.get().views();
         return recentView(own).standIns(own);

@@ -4,6 +4,7 @@ package io.github.backstop.fleet.ports;
 import io.github.backstop.port.status.SubscriptionQueues;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /** The ports that this server does not run. By default there are none. */
 public interface OtherPorts {
@@ -29,6 +30,11 @@ public interface OtherPorts {
     /** Returns, by missing port, the way to its queues if there is one. */
     default Map<String, StandIn> standIns() {
         return Map.of();
+    }
+
+    /** Returns the queues of all ports that should run, on any server. */
+    default Set<String> inputQueues() {
+        return Set.of();
     }
 
     /** Returns why a list of all servers' failed messages may be incomplete. */

@@ -3,6 +3,7 @@ package io.github.backstop.fleet.queues;
 
 import io.github.backstop.fleet.ports.PortRefusedException;
 import io.github.backstop.port.management.ContentFilter;
+import io.github.backstop.port.management.Descriptor;
 import io.github.backstop.port.management.QueueAccessMXBean;
 import io.github.backstop.port.management.ScannedMessage;
 import io.github.backstop.port.management.Transfer;
@@ -93,6 +94,11 @@ final class MqSession implements QueueSession {
     }
 
     @Override
+    public List<String> messageIds(String queue, int most) {
+        return access.messageIds(id, queue, most);
+    }
+
+    @Override
     public Optional<MessageContent> read(String queue, String name, int bodyBytes) {
         return Optional.ofNullable(access.read(id, queue, name, bodyBytes)).map(read -> new MessageContent(read.name(),
                 IntStream.range(0, read.names().size())
@@ -123,8 +129,8 @@ final class MqSession implements QueueSession {
     }
 
     @Override
-    public TransferResult transfer(Transfer transfer) {
-        return access.transfer(id, transfer);
+    public List<TransferResult> transferAll(List<Transfer> transfers, List<Descriptor> descriptors) {
+        return access.transferAll(id, transfers, descriptors);
     }
 
     @Override

@@ -67,6 +67,11 @@ public final class PortDirectory {
         }
     }
 
+    /** Returns whether a port of the fleet is known to read a queue of this name, though it may not be running. */
+    public boolean isKnownInput(String queue) {
+        return others.inputQueues().contains(queue);
+    }
+
     public List<String> names() {
         return server.queryNames(PortCall.anyOf(PORT), null).stream()
                 .map(name -> ObjectName.unquote(name.getKeyProperty("name"))).sorted().toList();

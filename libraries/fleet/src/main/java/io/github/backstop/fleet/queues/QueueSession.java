@@ -2,6 +2,7 @@
 package io.github.backstop.fleet.queues;
 
 import io.github.backstop.port.management.ContentFilter;
+import io.github.backstop.port.management.Descriptor;
 import io.github.backstop.port.management.ScannedMessage;
 import io.github.backstop.port.management.Transfer;
 import io.github.backstop.port.management.TransferResult;
@@ -37,6 +38,9 @@ public interface QueueSession extends AutoCloseable {
     /** Returns the names of the messages with this id. */
     List<String> names(String queue, String messageId);
 
+    /** Returns the MsgIds of the first messages. Throws behind a wrapped adapter. */
+    List<String> messageIds(String queue, int most);
+
     /** Reads the named message or, for an empty name, the next one. */
     Optional<MessageContent> read(String queue, String name, int bodyBytes);
 
@@ -46,7 +50,13 @@ public interface QueueSession extends AutoCloseable {
     /** Appends the named or the next message to a message file, and returns its name if it was there. */
     Optional<String> export(String queue, String name, String format, OutputStream out) throws IOException;
 
-    TransferResult transfer(Transfer transfer);
+    /**
+     * Carries out transfers from one queue in their order, and returns the results of at least the first. After an
+     * exception, any of them may have been made.
+     *
+     * @param descriptors none, or for each move what it gives the message. A wrapped adapter takes none.
+     */
+    List<TransferResult> transferAll(List<Transfer> transfers, List<Descriptor> descriptors);
 
     TransferResult edit(Transfer transfer, byte[] body);
 

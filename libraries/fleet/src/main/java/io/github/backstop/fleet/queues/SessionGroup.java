@@ -33,6 +33,10 @@ public final class SessionGroup implements AutoCloseable {
         return Optional.ofNullable(sessions.get(key)).orElseThrow(() -> failures.get(key));
     }
 
+    public void forgetFailures() {
+        failures.clear();
+    }
+
     /** Any thread may call this, and more than once. */
     @Override
     public void close() {

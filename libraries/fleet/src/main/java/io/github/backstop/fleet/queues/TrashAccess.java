@@ -30,6 +30,10 @@ public final class TrashAccess {
         return access.trashProblem(session, queue);
     }
 
+    public int room(String queue) {
+        return access.trashRoom(session, queue);
+    }
+
     /** Many MsgIds are found in one pass over the queue, and come in its order. */
     public List<Described> descriptors(String queue, List<String> names) {
         boolean manyIds = names.size() > FEW_IDS && names.stream().allMatch(name -> name.equals(messageId(name)));
@@ -52,10 +56,6 @@ public final class TrashAccess {
 
     private static String messageId(String name) {
         return name.split("-", 2)[0];
-    }
-
-    public TransferResult moveAs(Transfer transfer, Descriptor descriptor) {
-        return access.moveAs(session, transfer, descriptor);
     }
 
     public TransferResult editAndKeep(Transfer transfer, byte[] body, String trash, Descriptor descriptor) {

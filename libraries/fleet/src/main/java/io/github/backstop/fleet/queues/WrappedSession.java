@@ -3,6 +3,7 @@ package io.github.backstop.fleet.queues;
 
 import io.github.backstop.fleet.ports.PortRefusedException;
 import io.github.backstop.port.management.ContentFilter;
+import io.github.backstop.port.management.Descriptor;
 import io.github.backstop.port.management.ScannedMessage;
 import io.github.backstop.port.management.Transfer;
 import io.github.backstop.port.management.Transfer.Action;
@@ -104,7 +105,20 @@ final class WrappedSession implements QueueSession {
     }
 
     @Override
-    public TransferResult transfer(Transfer transfer) {
+    public List<String> messageIds(String queue, int most) {
+        throw route.unsupported("Reading a queue's ids");
+    }
+
+    /** Takes only the first, because each is a call of the port that can fail by itself. */
+    @Override
+    public List<TransferResult> transferAll(List<Transfer> transfers, List<Descriptor> descriptors) {
+        if (!descriptors.isEmpty()) {
+            throw route.unsupported("The trash queue");
+        }
+        return List.of(transfer(transfers.get(0)));
+    }
+
+    private TransferResult transfer(Transfer transfer) {
         if (transfer.action() != Action.DELETE && !transfer.target().equals(route.input())) {
             return new TransferResult(TransferResult.Status.REFUSED,
                     route.unsupported("Sending to a queue other than " + route.input()).getMessage());

@@ -67,15 +67,12 @@ public interface QueueAccessMXBean {
     /** Returns the message that was last read, whole, as the pieces of a message file. */
     List<String> export(String session, String format);
 
-    /** Resends, moves or deletes one message in one unit of work, and logs its id. */
-    TransferResult transfer(String session, Transfer transfer);
-
     /**
-     * As {@link #transfer} or {@link #moveAs}, for messages of one queue in their order. Several share a unit of work
+     * Resends, moves or deletes messages of one queue in their order, and logs their ids. Several share a unit of work
      * where that is safe. It ends after the first result that is REFUSED or CANCELLED. After an exception, any of the
-     * transfers may have been made.
+     * transfers may have been made. A session answers DONE again for the last 100 that it has made by exact names.
      *
-     * @param descriptors none, or one for each move
+     * @param descriptors none, or for each move the fields that it gives the message
      */
     List<TransferResult> transferAll(String session, List<Transfer> transfers, List<Descriptor> descriptors);
 
@@ -85,14 +82,14 @@ public interface QueueAccessMXBean {
     /** Returns why the port's user cannot put messages on this queue and get them back; empty if it can. */
     String trashProblem(String session, String queue);
 
+    /** Returns how many more messages the queue takes; Integer.MAX_VALUE if the port's user may not ask it. */
+    int trashRoom(String session, String queue);
+
     /** Describes the messages that have these exact names, and all that have these MsgIds. Moves the cursor. */
     List<Described> descriptors(String session, String queue, List<String> names);
 
     /** Describes the next few messages; none at the end of the queue. */
     List<Described> nextDescriptors(String session, String queue);
-
-    /** As {@link #transfer} of a move, which gives the message these fields. */
-    TransferResult moveAs(String session, Transfer transfer, Descriptor descriptor);
 
     /** As {@link #edit}, and in the same unit of work puts the original on the trash queue, with these fields. */
     TransferResult editAndKeep(String session, Transfer transfer, byte[] body, String trash, Descriptor descriptor);
