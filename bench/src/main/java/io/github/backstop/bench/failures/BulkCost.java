@@ -43,15 +43,17 @@ public enum BulkCost implements Benchmark {
         Section measure(BulkSite site, Setting setting) throws IOException {
             Section section = new Section("18. Bulk work beside plain loops").say("At 2 ms, the console's move job "
                     + "against a get, a put and a commit for every 200, and its export against a plain browse.");
-            Table table = new Table("messages", "move, ms", "loop, ms", "export, ms", "browse, ms");
+            Table table = new Table("messages", "move, ms", "loop, ms", "export, ms", "dlq export, ms", "browse, ms");
             boolean smoke = setting.form().name().equals("smoke");
             round(site, smoke ? 20 : 5000, SMALL); // warms up
             site.latency(2);
             List<Round> small = rounds(site, table, smoke ? 1 : 3, smoke ? 20 : COUNT, SMALL);
             section.reach(Reach.atLeast(1.5, "a move's speed against the loop's",
                     Sample.of(small.stream().map(round -> round.loop() / round.move()).toList()), true));
-            section.reach(Reach.atLeast(5, "an export's speed against a browse's",
+            section.reach(Reach.atLeast(5, "the console's export's speed against a browse's",
                     Sample.of(small.stream().map(round -> round.browse() / round.export()).toList()), true));
+            section.reach(Reach.atLeast(5, "dlq export's speed against a browse's",
+                    Sample.of(small.stream().map(round -> round.browse() / round.dlqExport()).toList()), true));
             rounds(site, table, 1, smoke ? 5 : 100, LARGE);
             if (setting.form().name().equals("full")) {
                 rounds(site, table, 1, MANY, SMALL);
@@ -90,7 +92,7 @@ public enum BulkCost implements Benchmark {
     private static final double RESEND = 3;
 
     /** In milliseconds. */
-    private record Round(double move, double loop, double export, double browse) {
+    private record Round(double move, double loop, double export, double dlqExport, double browse) {
     }
 
     abstract Section measure(BulkSite site, Setting setting) throws IOException;
@@ -117,7 +119,7 @@ public enum BulkCost implements Benchmark {
         for (int i = 0; i < times; i++) {
             Round round = round(site, count, bytes);
             table.row(label(count, bytes), Sample.number(round.move()), Sample.number(round.loop()),
-                    Sample.number(round.export()), Sample.number(round.browse()));
+                    Sample.number(round.export()), Sample.number(round.dlqExport()), Sample.number(round.browse()));
             rounds.add(round);
         }
         return rounds;
@@ -126,9 +128,10 @@ public enum BulkCost implements Benchmark {
     private static Round round(BulkSite site, int count, int bytes) throws IOException {
         site.fill("BOQ", count, bytes);
         double browse = site.run(BulkStep.PLAIN_BROWSE, count).value();
+        double dlqExport = site.run(BulkStep.DLQ_EXPORT, count).value();
         double loop = site.run(BulkStep.PLAIN_MOVE, count).value();
         double export = onListed(site, BulkStep.EXPORT, count, bytes).value();
-        return new Round(site.run(BulkStep.MOVE, count).value(), loop, export, browse);
+        return new Round(site.run(BulkStep.MOVE, count).value(), loop, export, dlqExport, browse);
     }
 
     private static String label(int count, int bytes) {

@@ -26,6 +26,8 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.OutputStream;
+import java.io.PrintWriter;
+import java.io.Reader;
 import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -91,6 +93,12 @@ public final class BulkProbe {
             case LIST -> list(count);
             case SEARCH -> search(count);
             case EXPORT -> export(count);
+            case DLQ_EXPORT -> {
+                try (PrintWriter out = new PrintWriter(Files.newBufferedWriter(file))) {
+                    expect(count, QueueWork.of("export", "BOQ", "", "", 0, 0).perform(plain.connection(),
+                            new BufferedReader(Reader.nullReader()), out::write));
+                }
+            }
             case IMPORT -> {
                 try (BufferedReader in = Files.newBufferedReader(file)) {
                     QueueWork work = QueueWork.of("import", "OTHER", "", "", 0, 0);

@@ -4,6 +4,8 @@ package io.github.backstop.bench.failures;
 /** What a {@link BulkProbe} can do with a number of messages. */
 enum BulkStep {
     LIST, SEARCH, EXPORT, IMPORT, MOVE, DELETE, UNDO, PURGE, REDRIVE, RESEND, RESEND_TO_RUNNING_PORT,
+    /** The export of the dlq command, which has no index and no audit. */
+    DLQ_EXPORT,
     /** Starts the port, and lets it consume what is on its queue. */
     CONSUME,
     /** As dmpmqmsg moves: a get, a put, and a commit for every 200. */
