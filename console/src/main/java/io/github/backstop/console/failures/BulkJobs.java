@@ -8,7 +8,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** Resends, moves and deletes failed messages, each in its own unit of work. Only operators may. Thread safe. */
+/** Resends, moves and deletes failed messages. Only operators may. Thread safe. */
 public interface BulkJobs {
     /** Returns what a job would do, from the index alone: for the page that asks for confirmation or a target. */
     JobPlan plan(JobRequest request, Requester requester);
@@ -43,7 +43,7 @@ public interface BulkJobs {
     /** Returns the running and recent jobs of all servers, newest first. */
     RecentJobs recent();
 
-    /** Ends a job after its current message. */
+    /** Ends a job after its current batch. */
     JobStatus cancel(String jobId, Requester requester);
 
     /** Goes on, on this server, with the messages that a job has not reached. */
