@@ -75,7 +75,7 @@ class JobFaultsTest extends Incident {
         sender.connection().backout();
 
         await().until(() -> {
-            advance(Duration.ofHours(1));
+            advanceThisServer(Duration.ofHours(1)); // no purge begins while its due time keeps changing
             return depth(TRASH) == 0;
         });
 
