@@ -36,6 +36,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -175,7 +176,7 @@ public final class BulkProbe {
     private double heap(int count) throws IOException {
         AtomicLong most = new AtomicLong();
         ScheduledExecutorService sampler = Executors.newSingleThreadScheduledExecutor();
-        sampler.scheduleWithFixedDelay(() -> {
+        Future<?> sampling = sampler.scheduleWithFixedDelay(() -> {
             System.gc();
             // Usage after the collection, because the job has allocated more by now.
             most.accumulateAndGet(ManagementFactory.getMemoryPoolMXBeans().stream()
@@ -186,7 +187,8 @@ public final class BulkProbe {
             export(count);
             finish(start(Action.MOVE, "OTHER", ""), count);
         } finally {
-            sampler.shutdownNow();
+            sampling.cancel(false);
+            sampler.shutdown();
         }
         return most.get() / 1e6;
     }

@@ -12,7 +12,7 @@ import java.lang.management.ManagementFactory;
 
 /**
  * Has the dead-letter queues worked through by the rules that ports name (deadLetterRules). Each port decides whether
- * its time has come; the timer only asks. It has no transaction: each message has a unit of work of its own.
+ * its time has come; the timer only asks. It has no transaction: the handler has its own units of work.
  */
 @Singleton
 @Startup
