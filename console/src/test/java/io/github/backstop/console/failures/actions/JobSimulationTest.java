@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
 import java.util.logging.Handler;
 import java.util.logging.Level;
 import java.util.logging.LogRecord;
@@ -20,12 +21,14 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Runs a {@link JobSimulation} for each seed. {@code -Dsimulation.first=N -Dsimulation.seeds=1} repeats one and prints
  * its story, and a larger number of seeds searches further.
  */
+@Timeout(value = 30, unit = TimeUnit.MINUTES) // 2,000 seeds compute for about five
 class JobSimulationTest {
     private static final long QUICK_SEEDS = 10;
     private static final Logger LOG = Logger.getLogger("io.github.backstop");
