@@ -182,6 +182,15 @@ class QueueManagerScriptTest {
                 "queue-work", "empty", "DELETE SUB", "start the publishers");
     }
 
+    @ParameterizedTest
+    @CsvSource({"NonDurable, 5000", "Durable,"})
+    void aSubscriberThatCanHaveNoGrantMovesThroughItsSubscription(String durability, String timeout) throws Exception {
+        subscribe("prices", durability);
+
+        assertThat(cell.plan().ports()).singleElement()
+                .satisfies(port -> assertThat(port.activation().get("nonASFTimeout")).isEqualTo(timeout));
+    }
+
     @Test
     void aNonDurableSubscriberKeepsAThreshold() throws IOException {
         subscribe("prices", "NonDurable");

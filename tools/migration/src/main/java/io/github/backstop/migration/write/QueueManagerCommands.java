@@ -27,7 +27,7 @@ final class QueueManagerCommands {
             """;
     private static final String NON_DURABLE_NOTE = """
             * A non-durable subscription gets a new queue at each start, so it has no
-            * grant. Give its port nonASFTimeout, or it may stop at a poison message.
+            * grant. Its port needs nonASFTimeout, or it may stop at a poison message.
             """;
     private static final String RECEIVER_NOTE = """
             * Keep GET and BROWSE only for the queues that an application receives from.
