@@ -25,7 +25,6 @@ final class EarlierJobs {
     private String deleteJob;
     private List<Map<String, Object>> listed;
 
-    /** The last release has no trash queue unless a property names one. */
     EarlierJobs(Installation shop) throws IOException {
         this.shop = shop;
         shop.queues().mqsc("""
@@ -84,11 +83,10 @@ final class EarlierJobs {
         console.run("resend-failed " + deletedId);
     }
 
-    /** The last release knows no undo, and lists one as a move. */
     void assertListedAfterGoingBack(ConsoleAccess console) throws Exception {
         assertThat(jobs(console)).filteredOn(job -> job.get("dryRun").equals(false))
                 .extracting(job -> job.get("action"))
-                .containsExactly("RESEND", "MOVE", "DELETE", "MOVE", "DELETE", "RESEND");
+                .containsExactly("RESEND", "UNDO", "DELETE", "UNDO", "DELETE", "RESEND");
     }
 
     /** The database keeps fewer digits of a time than the server that ran the job. */

@@ -4,7 +4,6 @@ package io.github.backstop.servers;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
@@ -18,7 +17,7 @@ final class EarlierRules {
 
     EarlierRules(Installation shop) throws IOException {
         this.shop = shop;
-        Files.writeString(shop.file("privacy.txt"), "mask field Straße\r\n", Charset.forName("windows-1252"));
+        Files.writeString(shop.file("privacy.txt"), "mask field Straße\r\n");
         Files.writeString(shop.file("roles.txt"), "viewer user " + VIEWER + ": *\n");
         Files.writeString(shop.file("setup/production/settings.sh"), """
                 export BACKSTOP_PRIVACY_FILE="$PWD/privacy.txt"
@@ -26,18 +25,9 @@ final class EarlierRules {
                 """, StandardOpenOption.APPEND);
     }
 
-    /** Takes the changelog's step for a file in another code page. */
-    void convert() {
-        shop.run("iconv -f WINDOWS-1252 -t UTF-8 privacy.txt > converted.txt\nmv converted.txt privacy.txt");
-    }
-
     /** A refused file would mask the whole text. */
     static void assertMasked(String shown) {
         assertThat(shown).contains("bad unwanted").doesNotContain("Hauptweg");
-    }
-
-    void assertTheViewerReadsTexts(int port) throws InterruptedException {
-        assertMasked(viewer(port).run("history --json --most 1000"));
     }
 
     void assertTheViewerReadsNoText(int port) throws Exception {

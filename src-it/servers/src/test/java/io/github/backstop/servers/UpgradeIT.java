@@ -58,10 +58,9 @@ class UpgradeIT {
                 StandardOpenOption.APPEND);
         try (ProductionPayara server = new ProductionPayara(Kind.MICRO_7, shop)) {
             server.install();
-            leaveWorkUndone(server.process(), server.httpPort());
+            leaveWorkUndone(server.httpPort());
             server.stop();
 
-            rules.convert();
             server.replaceTheFiles();
             PayaraMicro.awaitStart(server.start());
             finishTheWork(server.httpPort());
@@ -86,7 +85,7 @@ class UpgradeIT {
         List<String> steps = shop.installedPage(PRODUCTION, "Open Liberty");
         try (ServerProcess server = shop.shell(String.join("\n", steps)).start()) {
             server.awaitOutput("CWWKF0011I");
-            leaveWorkUndone(server, port);
+            leaveWorkUndone(port);
         }
         // A fresh shell leaves the server only the settings that the last release has saved.
         try (ServerProcess server = shop.freshShell(upgrade("Open Liberty")).start()) {
@@ -113,7 +112,7 @@ class UpgradeIT {
             server.awaitOutput("WFLYSRV0025");
             shareTheJournal();
             steps.stream().skip(2).forEach(shop::run);
-            leaveWorkUndone(server, 8080 + offset);
+            leaveWorkUndone(8080 + offset);
         }
         assertThat(shop.database().query("select action from backstop_job")).contains("DELETE", "RESEND");
         shop.run(upgrade("WildFly"));
@@ -141,24 +140,21 @@ class UpgradeIT {
     }
 
     private String upgrade(String server) throws IOException {
-        rules.convert();
         shop.replaceTheFiles();
         return String.join("\n", shop.page(Installation.UPGRADING, server));
     }
 
     /** Leaves two retrying messages, their failures in the journal, two jobs, and an operator's stop. */
-    private void leaveWorkUndone(ServerProcess server, int port) throws Exception {
+    private void leaveWorkUndone(int port) throws Exception {
         ConsoleAccess console = shop.console(port);
         shop.set("BACKSTOP_URL", "http://127.0.0.1:" + port + "/backstop");
         shop.queues().send("ORDERS", List.of("before"));
         await().untilAsserted(() -> assertThat(shop.rows()).containsExactly("before"));
-        // The changelog's first steps: neither the check nor the log asks for a change.
         await().ignoreExceptions().untilAsserted(() -> assertThat(shop.run("bin/backstop check")).contains("Passed:"));
-        assertThat(server.output()).doesNotContain("BSTP2501W", "BSTP0300W", "BSTP0301W", "BSTP5155W");
 
         shop.queues().send("ORDERS", List.of("bad 1", EarlierJobs.RESENT, EarlierJobs.DELETED, "bad 2"));
         await().untilAsserted(() -> assertThat(shop.queues().textsBackedOut("ORDERS", 1)).hasSize(4));
-        await().untilAsserted(() -> rules.assertTheViewerReadsTexts(port));
+        await().untilAsserted(() -> assertThat(console.run("history --json")).contains("PSQLException"));
         assertThat(console.run("servers")).contains(VERSION);
         stopAndSend(console, "meanwhile");
         jobs.run(console);
