@@ -118,7 +118,7 @@ class AlertRulesTest {
         Set<String> exposed = names(scrape(true));
 
         assertThat(names(Files.readString(RULES))).isNotEmpty().isSubsetOf(exposed);
-        assertThat(names(Files.readString(Path.of("../docs/reference/signals.md")))).isEqualTo(exposed);
+        assertThat(names(Files.readString(Path.of("../docs/reference/metrics.md")))).isEqualTo(exposed);
     }
 
     private static Set<String> names(String text) {

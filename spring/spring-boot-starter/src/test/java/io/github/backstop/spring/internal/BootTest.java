@@ -109,7 +109,7 @@ class BootTest {
                 .contains("backstop_port_condition{condition=\"started\",port=\"ORDERS\"} 1");
         List<String> series = Files.readAllLines(RELEASED.resolve("series.txt"));
         await().untilAsserted(() -> assertThat(meters.scrape()).contains(series));
-        String manual = Files.readString(Path.of("../../docs/reference/signals.md"));
+        String manual = Files.readString(Path.of("../../docs/reference/metrics.md"));
         assertThat(Pattern.compile("(?m)^backstop_\\w+").matcher(meters.scrape()).results()
                 .map(name -> "`" + name.group().replaceFirst("_(bucket|count|sum|max)$", "") + "`"))
                 .allMatch(manual::contains);
