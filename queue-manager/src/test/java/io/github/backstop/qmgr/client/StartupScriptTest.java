@@ -100,7 +100,8 @@ class StartupScriptTest {
                 .hasMessage("""
                         %1$s: line 1: BOTRESH is not an attribute of QLOCAL; BOTHRESH is
                         %1$s: line 3: the string that starts here has no closing '
-                        line 1: X? is not an attribute of QLOCAL""", file);
+                        line 1: X? is not an attribute of QLOCAL; column 12 has the invisible character U+001B \
+                        (ESCAPE)""", file);
     }
 
     @Test

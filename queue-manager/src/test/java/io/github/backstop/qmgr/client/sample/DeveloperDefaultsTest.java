@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.ibm.mq.constants.CMQC;
 import io.github.backstop.qmgr.EmbeddedQueueManager;
 import io.github.backstop.qmgr.client.ClientTest;
+import jakarta.jms.DeliveryMode;
 import jakarta.jms.JMSRuntimeException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -92,11 +93,20 @@ class DeveloperDefaultsTest {
     }
 
     @Test
+    void aLostNonPersistentReplyDoesNotFailTheCommit() throws Exception {
+        PatternPrograms programs = patterns(queueManager.port());
+        assertThat(programs.request("question", 1, () -> { })).isNull();
+
+        assertThat(programs.respond()).isEmpty();
+        assertThat(queueManager.queue("DEV.QUEUE.1").depth()).isZero();
+    }
+
+    @Test
     void aRequestThatNobodyWaitsForAnyMoreGoesToTheBackoutQueue() throws Exception {
         PatternPrograms programs = patterns(queueManager.port());
         assertThat(programs.request("question", 1, () -> { })).isNull();
 
-        assertThat(programs.respond()).hasSize(5).containsOnly(CMQC.MQRC_UNKNOWN_OBJECT_NAME);
+        assertThat(programs.respond(DeliveryMode.PERSISTENT)).hasSize(5).containsOnly(CMQC.MQRC_UNKNOWN_OBJECT_NAME);
         assertThat(queueManager.queue("DEV.QUEUE.1").depth()).isZero();
         assertThat(queueManager.queue("DEV.QUEUE.2").depth()).isEqualTo(1);
         queueManager.mqsc("CLEAR QLOCAL(DEV.QUEUE.2)");

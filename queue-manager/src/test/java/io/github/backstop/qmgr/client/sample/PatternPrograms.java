@@ -129,13 +129,17 @@ final class PatternPrograms {
         }
     }
 
+    List<Integer> respond() throws JMSException {
+        return respond(DeliveryMode.NON_PERSISTENT);
+    }
+
     /**
-     * Answers one request. The client puts the reply without waiting for the outcome, so that a commit may fail, and
-     * what it had got is back on the queue then.
+     * Answers one request. The client puts the reply without waiting for the outcome, so that the commit of a
+     * persistent one may fail, and what it had got is back on the queue then.
      *
      * @return reason codes of the attempts that failed
      */
-    List<Integer> respond() throws JMSException {
+    List<Integer> respond(int deliveryMode) throws JMSException {
         List<Integer> failures = new ArrayList<>();
         try (JMSContext context = factory("respond").createContext(JMSContext.SESSION_TRANSACTED)) {
             JMSConsumer consumer = context.createConsumer(context.createQueue("queue:///" + QUEUE));
@@ -146,7 +150,7 @@ final class PatternPrograms {
                     if (givenUp) {
                         context.createProducer().send(context.createQueue("queue:///" + BACKOUT_QUEUE), request);
                     } else {
-                        reply(context, request);
+                        reply(context, request, deliveryMode);
                     }
                     context.commit();
                     return failures;
@@ -158,10 +162,10 @@ final class PatternPrograms {
         }
     }
 
-    private static void reply(JMSContext context, Message request) throws JMSException {
+    private static void reply(JMSContext context, Message request, int deliveryMode) throws JMSException {
         TextMessage reply = context.createTextMessage("reply to " + request.getBody(String.class));
         reply.setJMSCorrelationID(request.getJMSCorrelationID());
-        context.createProducer().setDeliveryMode(DeliveryMode.NON_PERSISTENT).setTimeToLive(HOUR)
+        context.createProducer().setDeliveryMode(deliveryMode).setTimeToLive(HOUR)
                 .send(request.getJMSReplyTo(), reply);
     }
 
