@@ -245,7 +245,6 @@ class LeastPrivilegeTest {
                 .filter(line -> line.startsWith("| `"))).containsExactlyElementsOf(rows);
     }
 
-    /** Each round can reveal more: the queues need a connection, and BOQNAME needs the alias and its target. */
     /** Returns the subscription's queue. */
     private String subscribe(String clientId, String name) throws JMSException {
         try (Connection connection = new MqConnector(connection()).connection("")) {
@@ -256,6 +255,7 @@ class LeastPrivilegeTest {
         }
     }
 
+    /** Each round can reveal more: the queues need a connection, and BOQNAME needs the alias and its target. */
     /** Returns the last round's commands, of which those for a subscription's queue are still to be completed. */
     private String applyGrants(String arguments) {
         CommandRun run;
