@@ -255,8 +255,10 @@ class LeastPrivilegeTest {
         }
     }
 
-    /** Each round can reveal more: the queues need a connection, and BOQNAME needs the alias and its target. */
-    /** Returns the last round's commands, of which those for a subscription's queue are still to be completed. */
+    /**
+     * Each round can reveal more: the queues need a connection, and BOQNAME needs the alias and its target. Returns the
+     * last round's commands, of which those for a subscription's queue are still to be completed.
+     */
     private String applyGrants(String arguments) {
         CommandRun run;
         int rounds = 0;
