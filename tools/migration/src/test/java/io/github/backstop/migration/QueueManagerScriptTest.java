@@ -146,6 +146,10 @@ class QueueManagerScriptTest {
         assertThat(display("QMODEL('TOPIC.prices.eu.DURABLE')")).contains("BOTHRESH(" + threshold + ")",
                 "BOQNAME(TOPIC.prices.eu.BOQ)", "DEFTYPE(PERMDYN)", "MAXDEPTH(999999999)");
         assertGranted("TOPIC", "TOPIC.prices.eu", Resource.TOPIC);
+        assertThat(granted("QUEUE", "TOPIC.prices.eu.BOQ")).as("every subscriber to the topic backs out there")
+                .containsExactlyInAnyOrder("INQ", "PUT", "PASSALL");
+        cell.written("production.mqsc").lines().filter(line -> line.startsWith("* SET") && line.contains("eu.BOQ'"))
+                .forEach(line -> mq.mqsc(line.substring(2)));
         assertGranted("QUEUE", "TOPIC.prices.eu.BOQ", Resource.BACKOUT);
         assertGranted("QUEUE", "TOPIC.prices.eu.BOQ.TRASH", Resource.TRASH);
     }

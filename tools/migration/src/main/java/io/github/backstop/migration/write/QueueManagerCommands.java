@@ -16,8 +16,8 @@ import java.util.stream.Collectors;
  */
 final class QueueManagerCommands {
     private static final String CONSUMER_AND_CONSOLE = "GET,BROWSE,INQ,PUT,PASSALL";
-    /** The dead-letter queue holds the messages of every application. */
-    private static final String DEAD_LETTERS = "INQ,PUT,PASSALL";
+    /** For the dead-letter queue and a topic's backout queue, which hold other applications' messages too. */
+    private static final String PUT_ONLY = "INQ,PUT,PASSALL";
     private static final String QUEUE = "QUEUE";
     private static final String TOPIC = "TOPIC";
 
@@ -28,6 +28,10 @@ final class QueueManagerCommands {
     private static final String NON_DURABLE_NOTE = """
             * A non-durable subscription gets a new queue at each start, so it has no
             * grant. Its port needs nonASFTimeout, or it may stop at a poison message.
+            """;
+    private static final String TOPIC_BACKOUT_NOTE = """
+            * Every subscriber to a topic shares its backout queue. The console needs GET
+            * and BROWSE there, which also reach other applications' failed publications.
             """;
     private static final String RECEIVER_NOTE = """
             * Keep GET and BROWSE only for the queues that an application receives from.
@@ -58,7 +62,7 @@ final class QueueManagerCommands {
         grant(user, QUEUE, queue, CONSUMER_AND_CONSOLE, known);
         newQueue(user, known ? TrashName.of(queue) : queue + ".TRASH", known);
         grant(user, QUEUE, "<BOQNAME of " + queue + ">", CONSUMER_AND_CONSOLE, false);
-        grant(user, QUEUE, "<DEADQ>", DEAD_LETTERS, false);
+        grant(user, QUEUE, "<DEADQ>", PUT_ONLY, false);
     }
 
     /**
@@ -68,7 +72,10 @@ final class QueueManagerCommands {
     void subscribe(String port, String user, TopicObject topic, boolean durable, boolean production) {
         boolean known = topic.isKnown();
         String backout = topic.name() + ".BOQ";
-        newQueue(user, backout, known);
+        define(backout, known);
+        grant(user, QUEUE, backout, PUT_ONLY, known);
+        grant(user, QUEUE, backout, "GET,BROWSE", false);
+        notes.add(TOPIC_BACKOUT_NOTE);
         newQueue(user, TrashName.of(backout), known);
         String model = topic.name() + (durable ? ".DURABLE" : ".NDURABLE");
         String threshold = durable ? " BOTHRESH(0)" : " BOTHRESH(3)";
@@ -81,7 +88,7 @@ final class QueueManagerCommands {
         if (durable) { // a generic profile would cover the subscriptions of every application
             grant(user, QUEUE, "<DEST of the subscription of port " + port + ">", CONSUMER_AND_CONSOLE, false);
         }
-        grant(user, QUEUE, "<DEADQ>", DEAD_LETTERS, false);
+        grant(user, QUEUE, "<DEADQ>", PUT_ONLY, false);
         notes.add(durable ? DURABLE_NOTE : NON_DURABLE_NOTE);
     }
 
@@ -111,8 +118,12 @@ final class QueueManagerCommands {
     }
 
     private void newQueue(String user, String queue, boolean known) {
-        definitions.add(new Command("DEFINE QLOCAL(" + quoted(queue) + ") MAXDEPTH(100000)", known));
+        define(queue, known);
         grant(user, QUEUE, queue, CONSUMER_AND_CONSOLE, known);
+    }
+
+    private void define(String queue, boolean known) {
+        definitions.add(new Command("DEFINE QLOCAL(" + quoted(queue) + ") MAXDEPTH(100000)", known));
     }
 
     private void grant(String user, String type, String profile, String authorities, boolean known) {
