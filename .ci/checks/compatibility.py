@@ -90,7 +90,8 @@ def key(change: str) -> str:
 
 def unannounced(changes: list[str], changelog: str) -> list[str]:
     """Only code spans of the newest section count, which is the one after the recorded release."""
-    code = " ".join(re.findall(r"`([^`]+)`", re.split(r"^## ", changelog, flags=re.MULTILINE)[1]))
+    section = re.split(r"^## ", changelog, flags=re.MULTILINE)[1]
+    code = " ".join(re.findall(r"`+([^`]+)`+", section))
     return [f"removed or changed, and CHANGELOG.md does not name `{key(change)}`: {change}" for change in changes
             if not re.search(rf"(?<![\w-]){re.escape(key(change))}(?![\w-])", code)]
 

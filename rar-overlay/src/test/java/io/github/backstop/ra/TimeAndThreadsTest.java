@@ -35,7 +35,9 @@ class TimeAndThreadsTest {
                 "UncommittedSends",
                 // compared with the clock of a broker, a transaction manager, a data source or a file system
                 "MqQueueProbe", "JmsQueueProbe", "LadderRoute", "JmsMessages", "TransactionTrace", "CrashNotes",
-                "Lifetimes", "RollbackCause",
+                "NoteFiles", "Lifetimes", "RollbackCause",
+                // paces the browse of a queue, whose messages expire by the queue manager's clock
+                "ExpiryBrowser",
                 // compared with a certificate's dates, which TLS judges by the system's clock
                 "ServerCheck", "ConnectAdvice",
                 // paced by a page's requests, and no part of a decision

@@ -49,7 +49,7 @@ final class BatchMover implements AutoCloseable {
         if (batch.size() > 1) {
             List<MoveResult> results = new ArrayList<>();
             if (SharedUnitOfWork.attempt(manager, unit -> moveAll(batch, unit, results))) {
-                return results;
+                return List.copyOf(results);
             }
             alone = batch.size();
         }
@@ -82,7 +82,7 @@ final class BatchMover implements AutoCloseable {
             }
             batch.add(move);
         }
-        return batch;
+        return List.copyOf(batch);
     }
 
     /** Returns whether the move's target should take it too. One that cannot be asked gets the benefit of the doubt. */
