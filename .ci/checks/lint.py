@@ -12,7 +12,8 @@ import sys
 import tempfile
 from pathlib import Path
 
-from tools import CHECKS, FIRST_RELEASE, JAVA, LATEST_RELEASE, ROOT, findings, joint_class_path, output, report, tool
+from tools import (CHECKS, FIRST_RELEASE, JAVA, LATEST_RELEASE, ROOT, findings, joint_class_path, output, report, run,
+                   tool)
 
 JAVAC_PACKAGES = ["api", "code", "comp", "file", "main", "model", "parser", "processing", "tree", "util"]
 RULES = {".ci/checks/checkstyle.xml", ".ci/checks/pom.xml"}
@@ -62,10 +63,13 @@ def error_prone(files: list[str], dependencies: str) -> list[str]:
     opens = [f"--add-opens=jdk.compiler/com.sun.tools.javac.{name}=ALL-UNNAMED" for name in JAVAC_PACKAGES]
     with tempfile.TemporaryDirectory() as classes:
         # MissingSummary: a Javadoc comment that only explains a parameter is the house style
-        return findings(*JAVA, *opens, "com.sun.tools.javac.Main", "--release", "17", "-proc:none", "-Werror",
-                        "-Xlint:all,-processing,-serial,-options,-path,-classfile,-try", "-XDcompilePolicy=simple",
-                        "--should-stop=ifError=FLOW", "-processorpath", tool("error-prone"),
-                        "-Xplugin:ErrorProne -Xep:MissingSummary:OFF", "-cp", dependencies, "-d", classes, *files)
+        result = run(*JAVA, *opens, "-Duser.language=en", "com.sun.tools.javac.Main", "--release", "17", "-proc:none",
+                     "-Xlint:all,-processing,-serial,-options,-path,-classfile,-try", "-XDcompilePolicy=simple",
+                     "--should-stop=ifError=FLOW", "-processorpath", tool("error-prone"),
+                     "-Xplugin:ErrorProne -Xep:MissingSummary:OFF", "-cp", dependencies, "-d", classes, *files)
+    # With -Werror, Error Prone would skip every file after the first that has a warning.
+    warned = re.search(r"^\d+ warnings?$", result.stdout, re.MULTILINE)
+    return [result.stdout] if result.returncode != 0 or warned else []
 
 
 def main() -> None:

@@ -64,6 +64,11 @@ class Checks(unittest.TestCase):
         self.assertRegex(found, r"Bad\.java.*DeadException")
         self.assertNotIn("Good.java", found)
 
+    def test_one_run_finds_the_warnings_of_every_file(self) -> None:
+        member = "default void clear(java.util.Set<Long> all) { for (Long one : all) { all.remove(one); } }"
+        [found] = lint.error_prone(self.sources(First=member, Second=member), "")
+        self.assertRegex(found, r"(?s)First\.java.*ModifyCollection.*Second\.java.*ModifyCollection")
+
     def test_moved_files_are_exempt(self) -> None:
         files = {Path(name).name for name in lint.new_files()}
         self.assertIn("CommandTree.java", files)

@@ -38,7 +38,7 @@ public final class FailedScans {
     /** Repeats each failed scan, because WildFly's next one can be two minutes away. */
     public List<Finding> findings() {
         List<Finding> found = new ArrayList<>();
-        for (ConnectionSettings settings : failed) {
+        for (ConnectionSettings settings : List.copyOf(failed)) {
             try {
                 CrashRecoveryGate.list(settings, "");
                 failed.remove(settings);
