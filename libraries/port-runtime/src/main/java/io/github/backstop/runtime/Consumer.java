@@ -441,9 +441,11 @@ final class Consumer {
 
     private void retry(PortState.Recovering waiting) {
         guarded.change(() -> {
-            if (guarded.state() == waiting) {
-                beginAgain(true);
+            if (guarded.state() != waiting) {
+                return;
             }
+            outages.pause().flatMap(pause -> pause.holdRetry(guarded))
+                    .ifPresentOrElse(this::awaitAgain, () -> beginAgain(true));
         });
     }
 

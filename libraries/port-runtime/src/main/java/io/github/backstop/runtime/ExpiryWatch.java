@@ -7,7 +7,9 @@ import io.github.backstop.port.verdict.PortMode;
 import io.github.backstop.port.verdict.RedeliveryDelay;
 import io.github.backstop.runtime.retry.ExpiringMessages.Sighting;
 import io.github.backstop.runtime.retry.ExpiringMessages.Waiting;
+import io.github.backstop.runtime.retry.SlowRetry;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
@@ -70,7 +72,9 @@ public final class ExpiryWatch implements AutoCloseable {
         if (!isNeeded() || !outages.isBetweenAttempts() || now < pause.nextPassMillis) {
             return Optional.empty();
         }
-        List<Waiting> due = pause.expiring.due(pause.suspect, now, waitEnd());
+        List<Waiting> due = pause.expiring.due(pause.suspect, now, waitEnd()).stream()
+                .filter(one -> !isHeldBack(one, now))
+                .sorted(Comparator.comparing(one -> slowRetry(one).isPresent())).toList();
         if (due.isEmpty()) {
             return Optional.empty();
         }
@@ -80,6 +84,16 @@ public final class ExpiryWatch implements AutoCloseable {
         return isFirst ? Optional.of(due.get(0)) : Optional.empty();
     }
 
+    /** A message that has failed slowly as it passed gives way too, for half of the time that it has left. */
+    private boolean isHeldBack(Waiting one, long now) {
+        return now < one.halfMillis() && slowRetry(one).filter(slow -> now < slow.riskyUntilMillis()).isPresent();
+    }
+
+    private Optional<SlowRetry> slowRetry(Waiting one) {
+        return one.message().backoutCount() == 0 ? Optional.empty()
+                : SlowRetry.of(outages.record(), one.message().id());
+    }
+
     /** The move follows the first retry after retryFor. If that is past, the next message can take as long again. */
     private long waitEnd() {
         PortMode mode = outages.mode();
@@ -87,7 +101,9 @@ public final class ExpiryWatch implements AutoCloseable {
                 .filter(retry -> !outages.record().policy().isOverdue(retry.failedFor()))
                 .map(retry -> retry.failedFor().plus(Duration.between(retry.last().at(), guarded.now())))
                 .orElse(Duration.ZERO);
-        return guarded.millis()
+        long lastRetry = SlowRetry.of(outages.record(), pause.suspect.message().id()).map(SlowRetry::blocksMillis)
+                .orElse(0L);
+        return guarded.millis() + lastRetry
                 + mode.retryFor().minus(failedFor).plus(mode.settings().maximumRedeliveryDelay()).toMillis();
     }
 

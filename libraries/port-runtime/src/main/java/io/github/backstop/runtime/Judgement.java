@@ -23,6 +23,8 @@ import io.github.backstop.runtime.retry.Suspect;
 import io.github.backstop.runtime.retry.Trial;
 import io.github.backstop.runtime.strategy.FailureStrategy;
 import io.github.backstop.runtime.strategy.PausingStrategy;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
@@ -144,6 +146,10 @@ record Judgement(GuardedState guarded, Consumer consumer, PortOutages outages, F
             strategy.forget(delivery.key());
         } else if (delivery.providerCount > 1) {
             record.waits().forget(delivery.key());
+        }
+        if (delivery.expiration > 0 && record.mode().isOrdered() && !outages.isPaused()) {
+            record.lifetimes().add(Duration.between(guarded.now(), Instant.ofEpochMilli(delivery.expiration))
+                    .plusMillis(delivery.age(guarded.millis())), guarded.millis());
         }
         boolean inRun = outages.recent.isInRun();
         outages.recent.succeeded(delivery.serial);

@@ -1,9 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.runtime;
 
+import io.github.backstop.port.config.PortSettings;
 import io.github.backstop.port.failure.FailedDelivery;
+import io.github.backstop.port.rules.ImpliedOrder;
+import io.github.backstop.port.verdict.RedeliveryDelay;
 import io.github.backstop.runtime.retry.ExpiringMessages;
+import io.github.backstop.runtime.retry.FailureRecord;
 import io.github.backstop.runtime.retry.MessageKey;
+import io.github.backstop.runtime.retry.Retry;
+import io.github.backstop.runtime.retry.SlowRetry;
 import io.github.backstop.runtime.retry.Suspect;
 import io.github.backstop.runtime.retry.Trial;
 import java.time.Duration;
@@ -12,13 +18,16 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /** From the failure that closed a port's consumer until the port resumes or stops. Guarded by the port's lock. */
 final class Pause {
 
     private static final int MAX_FAILED = 10_000;
+    private static final long LOOK_AGAIN_MILLIS = 1_000;
 
     final Instant since;
     final FailedDelivery first;
@@ -42,6 +51,8 @@ final class Pause {
     List<ExpiringMessages.Waiting> passing = List.of();
     long nextPassMillis = Long.MIN_VALUE;
     long retryMillis; // when the next attempt is due that is not only for that
+    long retryDueMillis; // the same, without the time for which it has let waiting messages go first
+    boolean isRetryRequested; // by an operator
 
     Pause(Instant since, FailedDelivery first, Suspect suspect, long slowestMillis) {
         this.since = since;
@@ -49,6 +60,50 @@ final class Pause {
         this.suspect = suspect;
         this.slowestMillis = slowestMillis;
         last = first;
+    }
+
+    /** A message that is overdue at a start gets its trial at once, or a further restart could always come first. */
+    Duration retryDelay(PortSettings settings, FailureRecord record) {
+        Optional<Retry> retry = record.states().of(suspect.message()).retry();
+        int tries = retry.map(Retry::tries).orElse(0);
+        if (attempt == 0 && tries == 1 && record.policy().isOverdue(retry.get().failedFor())) {
+            return Duration.ZERO;
+        }
+        return RedeliveryDelay.of(settings).after(Math.max(tries, attempt + 1),
+                ThreadLocalRandom.current()::nextDouble);
+    }
+
+    /**
+     * Returns for how long the retry that is due must still wait, because messages would expire during it. Every such
+     * wait ends with the message's retryFor, or a good one could be held back for ever.
+     */
+    Optional<Duration> holdRetry(GuardedState guarded) {
+        FailureRecord record = guarded.deliveries.record;
+        SlowRetry slow = SlowRetry.of(record, suspect.message().id()).orElse(null);
+        boolean othersCanPass = !watched.isEmpty() && problem.isEmpty() && ImpliedOrder.yieldsToExpiry(record.mode());
+        if (slow == null || !othersCanPass || isRetryRequested) {
+            return Optional.empty();
+        }
+        long now = guarded.millis();
+        long until = Math.min(slow.riskyUntilMillis(), timeUpMillis(record));
+        retryDueMillis = Math.max(retryDueMillis, until);
+        if (until <= now && now < retryDueMillis + slow.blocksMillis()
+                && expiring.anyExpires(now, now + slow.blocksMillis())) {
+            until = now + LOOK_AGAIN_MILLIS;
+        }
+        until = Math.min(until, expiring.halfMillis(suspect));
+        if (until <= now) {
+            return Optional.empty();
+        }
+        Duration wait = Duration.ofMillis(until - now);
+        expectRetry(guarded, wait);
+        return Optional.of(wait);
+    }
+
+    private long timeUpMillis(FailureRecord record) {
+        return record.states().of(suspect.message()).retry()
+                .map(retry -> retry.lastMillis() + record.mode().retryFor().minus(retry.failedFor()).toMillis())
+                .orElse(Long.MIN_VALUE);
     }
 
     void expectRetry(GuardedState guarded, Duration wait) {

@@ -12,14 +12,12 @@ import io.github.backstop.port.state.PortState.Kind;
 import io.github.backstop.port.status.Condition;
 import io.github.backstop.port.verdict.PoisonPolicy;
 import io.github.backstop.port.verdict.PortMode;
-import io.github.backstop.port.verdict.RedeliveryDelay;
 import io.github.backstop.runtime.retry.ExpiringMessages;
 import io.github.backstop.runtime.retry.FailureRecord;
 import io.github.backstop.runtime.retry.MessageKey;
 import io.github.backstop.runtime.retry.PassingTrial;
 import io.github.backstop.runtime.retry.PassiveTrial;
 import io.github.backstop.runtime.retry.RecentOutcomes;
-import io.github.backstop.runtime.retry.Retry;
 import io.github.backstop.runtime.retry.Suspect;
 import io.github.backstop.runtime.retry.Trial;
 import io.github.backstop.runtime.strategy.FailureStrategy;
@@ -31,7 +29,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ThreadLocalRandom;
 
 /**
  * Pauses a port while its environment fails, or while it must wait at its first message, and resumes it. A paused port
@@ -57,6 +54,7 @@ public final class PortOutages {
     private final PortScheduler scheduler;
     private final PortWork work;
     private final FailureRecord record;
+    private final WaitClock clock;
     final RecentOutcomes recent;
     private PausingStrategy strategy; // null on a port that never pauses
     private Pause pause;
@@ -71,6 +69,7 @@ public final class PortOutages {
         scheduler = builder.scheduler;
         work = builder.work;
         record = guarded.deliveries.record;
+        clock = new WaitClock(guarded, scheduler);
         recent = new RecentOutcomes(record.states());
     }
 
@@ -112,6 +111,7 @@ public final class PortOutages {
             return;
         }
         pause.retryMillis = guarded.millis();
+        pause.isRetryRequested = true;
         if (pause.nextAttempt != null || !(consumer.isStartUnderWay() || allSessionsBusy())) {
             attempt(List.of());
         }
@@ -206,6 +206,7 @@ public final class PortOutages {
         } else {
             strategy = null;
             pause = null;
+            clock.halt();
         }
     }
 
@@ -225,6 +226,7 @@ public final class PortOutages {
     /** The port stops. */
     void forget() {
         pause = null;
+        clock.saveAndHalt();
         record.states().stopClocks();
     }
 
@@ -265,16 +267,18 @@ public final class PortOutages {
         pause.atMessage = atMessage;
         Duration wait;
         if (atMessage && problem.isEmpty()) {
-            int tries = record.states().of(pause.suspect.message()).retry().map(Retry::tries).orElse(0);
-            wait = RedeliveryDelay.of(settings).after(Math.max(tries, pause.attempt + 1),
-                    ThreadLocalRandom.current()::nextDouble);
+            wait = pause.retryDelay(settings, record);
+            clock.run(pause);
         } else {
             Duration doubled = settings.outagePause().multipliedBy(1L << Math.min(waits++, 20));
             wait = doubled.compareTo(settings.outagePauseLimit()) < 0 ? doubled : settings.outagePauseLimit();
+            clock.halt();
             record.states().stopClocks();
         }
         outages += pause.attempt == 0 && (!atMessage || pause.suspect.known()) ? 1 : 0;
         pause.attempt++;
+        pause.isRetryRequested = false;
+        pause.retryDueMillis = guarded.millis() + wait.toMillis();
         pause.expectRetry(guarded, wait);
         String what = atMessage ? pause.describeWait() : "paused by an outage";
         Sentence reason = EventText.cause(pause.last.cause()).between(what + "; cause: ", "").followedBy(trouble)
@@ -285,6 +289,7 @@ public final class PortOutages {
 
     private void resume() {
         pause = null;
+        clock.halt();
         consumer.reopen();
     }
 

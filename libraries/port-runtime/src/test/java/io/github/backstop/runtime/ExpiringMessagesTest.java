@@ -40,6 +40,22 @@ class ExpiringMessagesTest extends RetryForFixture {
     }
 
     @Test
+    void aQueueThatCannotBeBrowsedIsReportedOnceInAWait() {
+        SimulatedQueue queue = ordered();
+        queue.model.browseRefusal = "MQRC_NOT_AUTHORIZED 2035";
+        queue.put("bad");
+        queue.runFor(20);
+
+        queue.model.browseRefusal = "";
+        request(queue, "request", 40);
+        queue.runFor(40);
+
+        assertThat(queue.port().history()).filteredOn(entry -> entry.toString().contains("BSTP1745W")).singleElement()
+                .asString().contains("cannot be browsed: MQRC_NOT_AUTHORIZED 2035", "can expire");
+        assertThat(queue.processed).containsExactly("request");
+    }
+
+    @Test
     void withKeepOrderTheyExpire() {
         SimulatedQueue queue = ordered("keepOrder", "true");
         queue.put("bad");

@@ -9,10 +9,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.Random;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The time that an ordered port has waited at a message survives a restart. */
@@ -47,18 +51,105 @@ class SavedWaitTest extends RetryForFixture {
         assertThat(directory).isEmptyDirectory();
     }
 
-    @Test
-    void timeInWhichThePortWasDownDoesNotCount() {
+    static Stream<Integer> seeds() {
+        return IntStream.range(0, Integer.getInteger("seeds", 6)).boxed();
+    }
+
+    /** Each message leaves when the port has been up for its retryFor: not before, and within one further run. */
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void withAnyRestartsTheQueueDrainsInThePortsOwnTime(int seed) {
+        Random random = new Random(seed);
+        int poisonMessages = 1 + seed % 3;
+        int longestRun = seed % 2 == 0 ? 10 : 100;
+        String delay = random.nextBoolean() ? "1000" : "60000";
+        SimulatedQueue queue = saving(queue(0, seed % 4 == 3, "redeliveryDelay", delay));
+        queue.put("bad", poisonMessages);
+        queue.put("free", 3);
+
+        int up = 0;
+        while (queue.processed.isEmpty() && up < 3000) {
+            for (int left = 1 + random.nextInt(longestRun); left > 0 && queue.processed.isEmpty(); left--, up++) {
+                queue.runFor(1);
+            }
+            restart(queue, random.nextBoolean(), Duration.ofSeconds(random.nextInt(5000)));
+        }
+        queue.settle();
+
+        assertThat(up).isBetween(300 * poisonMessages, (300 + Math.min(longestRun, 61)) * poisonMessages);
+        assertThat(queue.backedOut).isEqualTo(ids("bad", poisonMessages));
+        assertThat(queue.processed).isEqualTo(ids("free", 3));
+        assertThat(directory).isEmptyDirectory();
+    }
+
+    private static void restart(SimulatedQueue queue, boolean killed, Duration down) {
+        if (killed) {
+            queue.killServer(down);
+            return;
+        }
+        queue.port().close();
+        queue.settle();
+        queue.time.advance(down);
+        queue.restartServer();
+    }
+
+    /** The last failure before the restart is at 63 seconds. */
+    @ParameterizedTest
+    @CsvSource({"false, 100500", "true, 100000"})
+    void allTheTimeThatThePortWaitedCountsAndNoneThatItWasDown(boolean killed, long millis) {
         SimulatedQueue queue = saving(ordered());
         queue.put("bad");
-        queue.runFor(63);
+        queue.runFor(100);
+        queue.time.advance(Duration.ofMillis(500));
 
-        queue.port().close();
-        queue.time.advance(Duration.ofHours(5));
+        restart(queue, killed, Duration.ofHours(5));
+        queue.settle();
+
+        assertThat(failedFor(queue)).isEqualTo(Duration.ofMillis(millis));
+    }
+
+    @Test
+    void anOperatorsStopKeepsTheTimeUntilThen() {
+        SimulatedQueue queue = saving(ordered());
+        queue.put("bad");
+        queue.runFor(100);
+
+        queue.port().stop();
+        queue.runFor(1000);
+        queue.port().start();
+        queue.settle();
+
+        assertThat(failedFor(queue)).isEqualTo(Duration.ofSeconds(100));
+    }
+
+    @Test
+    void theSlowDeliveriesAfterARestartCountForTheNextMessageToo() {
+        SimulatedQueue queue = saving(ordered());
+        queue.takes = name -> Duration.ofSeconds(name.startsWith("bad") ? 10 : 0);
+        queue.put("bad", 2);
+        queue.put("free");
+
+        int up = 0;
+        for (; queue.processed.isEmpty() && up < 3000; up += 50) {
+            queue.runFor(50);
+            queue.restartServer();
+        }
+
+        assertThat(up).isBetween(600, 700);
+    }
+
+    @Test
+    void aMessageThatWasSentAgainAfterOneFailureGetsItsWholeTime() {
+        SimulatedQueue queue = saving(ordered("redeliveryDelay", "60000"));
+        queue.put("bad");
+        queue.runFor(50);
+
+        queue.model.clear();
+        queue.put("bad");
         queue.restartServer();
         queue.settle();
 
-        assertThat(failedFor(queue)).isEqualTo(Duration.ofSeconds(63));
+        assertThat(failedFor(queue)).isZero();
     }
 
     @Test

@@ -53,6 +53,7 @@ public record PortQueue(String name, Queue queue, SourceQueue origin) implements
                 session.jms().createConsumer(queue, JmsLookup.both(JmsLookup.NO_MESSAGE, "JMSPriority > 9")).close();
                 return null;
             });
+            origin.foundById(byId);
             if (!exclusive) {
                 origin.foundShared();
             }

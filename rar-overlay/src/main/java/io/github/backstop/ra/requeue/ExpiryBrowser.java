@@ -39,6 +39,9 @@ public final class ExpiryBrowser {
 
     /** Starts one if the port needs it. It ends with the port's wait. */
     public static void startIfNeeded(Activation activation, MqConnections connections, SourceQueue source) {
+        if (!source.getsById()) { // nothing could pass, so no retry must be held back for it
+            return;
+        }
         activation.watchExpiry(source.queueManagerId() + "/" + source.name()).ifPresent(watch ->
                 OwnThreads.start("expiry", source.port(), () -> new ExpiryBrowser(watch, source).run(connections)));
     }

@@ -33,8 +33,12 @@ public final class ExpiringMessages {
             return seenMillis + message.left().toMillis();
         }
 
-        private long halfMillis() {
+        public long halfMillis() {
             return seenMillis + message.left().toMillis() / 2;
+        }
+
+        private boolean mayBe(Suspect first) {
+            return message.backoutCount() > 0 && message.id().equals(first.message().id());
         }
     }
 
@@ -57,10 +61,21 @@ public final class ExpiringMessages {
     public synchronized List<Waiting> due(Suspect first, long now, long waitEnd) {
         waiting.values().removeIf(one -> one.expiresMillis() <= now);
         List<Waiting> endangered = waiting.values().stream().filter(one -> one.expiresMillis() < waitEnd)
-                .filter(one -> one.message().backoutCount() == 0 || !one.message().id().equals(first.message().id()))
-                .toList();
+                .filter(one -> !one.mayBe(first)).toList();
         passing |= endangered.stream().anyMatch(one -> one.halfMillis() <= now);
         return passing ? endangered.stream().filter(one -> one.dueMillis() <= now).toList() : List.of();
+    }
+
+    /** Returns whether a message that has not been tried yet expires between these times. */
+    public synchronized boolean anyExpires(long now, long until) {
+        return waiting.values().stream().anyMatch(one -> one.message().backoutCount() == 0
+                && one.expiresMillis() > now && one.expiresMillis() < until);
+    }
+
+    /** Returns when the first message has used half of the time that it had left after its latest failure. */
+    public synchronized long halfMillis(Suspect first) {
+        return waiting.values().stream().filter(one -> one.mayBe(first)).mapToLong(Waiting::halfMillis).min()
+                .orElse(Long.MAX_VALUE);
     }
 
     /** It has had its turn. If that ended in a rollback, it is seen again, perhaps before this call. */

@@ -55,6 +55,10 @@ public final class PassingTrial extends Trial {
 
     @Override
     public synchronized void succeeded() {
+        Waiting passed = due.peekFirst();
+        if (passed != null && passed.message().backoutCount() == 0) {
+            record.lifetimes().add(passed.message().left(), passed.seenMillis());
+        }
         advance();
     }
 

@@ -28,9 +28,8 @@ public record Retry(Instant since, Suspect last, String cause, int tries, Durati
                 Duration.ZERO, millis, -1);
     }
 
-    /** Stands for the failures before a restart. The time since then belongs to no period, and so does not count. */
-    static Retry resumed(Suspect failed, Duration failedFor) {
-        return new Retry(failed.at(), failed, "", 0, failedFor, 0, -1);
+    public Retry withFailedFor(Duration time) {
+        return new Retry(since, last, cause, tries, time, lastMillis, period);
     }
 
     Retry withoutTexts() {

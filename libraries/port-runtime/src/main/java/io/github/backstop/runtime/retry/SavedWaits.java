@@ -42,10 +42,20 @@ public final class SavedWaits {
         return true;
     }
 
-    /** Returns the time saved for a message that has just failed. A lower count means that it was sent again. */
-    synchronized Optional<Duration> of(Suspect failed) {
+    public boolean outlastRestart() {
+        return files.directory().isPresent();
+    }
+
+    /**
+     * Returns the time saved for a message that has just failed. A lower count means that it was sent again.
+     *
+     * @param countsOnlyRise whether the same count does too, because this failure would have raised it
+     */
+    synchronized Optional<Duration> of(Suspect failed, boolean countsOnlyRise) {
+        boolean hasRisen = countsOnlyRise && failed.providerCount() < Sightings.HIGHEST_COUNT;
+        int countBefore = failed.providerCount() - (hasRisen ? 1 : 0);
         return Optional.ofNullable(waits.get(failed.message()))
-                .filter(wait -> failed.providerCount() >= wait.backoutCount()).map(Wait::failedFor);
+                .filter(wait -> countBefore >= wait.backoutCount()).map(Wait::failedFor);
     }
 
     /** Returns whether the port has waited at a message with this id, perhaps before a restart. */

@@ -8,6 +8,7 @@ import io.github.backstop.port.verdict.Evidence;
 import io.github.backstop.port.verdict.Verdict;
 import io.github.backstop.runtime.retry.MessageKey;
 import io.github.backstop.runtime.retry.Outcome;
+import io.github.backstop.runtime.retry.Retry;
 import io.github.backstop.runtime.retry.Suspect;
 import io.github.backstop.runtime.retry.Trial;
 import java.time.Duration;
@@ -47,12 +48,7 @@ abstract sealed class Timed extends PausingStrategy permits FlowStrategy, Ordere
         Suspect suspect = failed.suspect();
         Evidence evidence = weigh(failed, failed.pausedBy().isPresent());
         Blame blame = policy.blame(suspect.hint(), evidence);
-        if (mode.isOrdered()) { // only now, since no success is known to lie between this failure and the last
-            record.resumeClock(suspect);
-        }
-        Duration failedFor = blame == Blame.POISON ? Duration.ZERO
-                : states.failed(suspect, failed.failure().cause().line(), failed.tookMillis(), countsTime(blame))
-                        .failedFor();
+        Duration failedFor = blame == Blame.POISON ? Duration.ZERO : advanceClock(failed, blame);
         int failures = Math.max(0, failed.failure().deliveryCount() - (blame == Blame.MESSAGE ? 0 : 1));
         states.record(suspect.message(), count -> count.failed(0, suspect.providerCount()).recounted(failures));
         Outcome outcome = judge(failed, evidence, failedFor, 1);
@@ -66,6 +62,12 @@ abstract sealed class Timed extends PausingStrategy permits FlowStrategy, Ordere
             }
         }
         return outcome;
+    }
+
+    private Duration advanceClock(Failed failed, Blame blame) {
+        Retry retry = states.failed(failed.suspect(), failed.failure().cause().line(), failed.tookMillis(),
+                countsTime(blame));
+        return mode.isOrdered() ? record.resumeClock(retry, failed.tookMillis()) : retry.failedFor();
     }
 
     @Override

@@ -333,6 +333,7 @@ public final class ModelConsumer implements Delegate {
             trial.deliverOnThisThread();
         }
         delivery.identifiedBy(message.traits());
+        delivery.expiresAt(message.expires == null ? 0 : message.expires.toEpochMilli());
         delivery.number(message.id, message.backoutCount + 1, message.backoutCount > 0);
         if (delivery.started(message.id, message.backoutCount + 1, message.backoutCount > 0)) {
             queue.take(message);

@@ -25,6 +25,11 @@ final class ModelExpiry {
 
     void startIfNeeded(Activation life) {
         life.watchExpiry(String.valueOf(queue.hashCode())).ifPresent(begun -> {
+            if (!queue.browseRefusal.isEmpty()) {
+                begun.failed(queue.browseRefusal);
+                begun.close();
+                return;
+            }
             watch = begun;
             marks.clear();
         });

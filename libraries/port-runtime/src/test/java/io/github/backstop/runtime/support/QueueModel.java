@@ -66,6 +66,8 @@ public final class QueueModel implements PutBackWorker.Connection, PutBackWorker
     static final Comparator<Queued> ORDER = Comparator.comparingLong(message -> message.place);
 
     public final List<String> backedOut = new ArrayList<>();
+    /** Why the browser of lifetimes cannot open the queue; empty if it can. */
+    public String browseRefusal = "";
     /** Messages that another server takes to the backout queue between the browse and the get of their put-back. */
     public final List<String> takenElsewhere = new ArrayList<>();
     /** Messages that IBM's client moves just before the port would, so that the port is not told. */

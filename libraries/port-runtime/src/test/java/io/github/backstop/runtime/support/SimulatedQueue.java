@@ -19,7 +19,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 
-/** A port with one bean on one queue, in virtual time. Deliveries take no time unless {@link #slow} names them. */
+/** A port with one bean on one queue, in virtual time. By default, deliveries take no time. */
 public final class SimulatedQueue {
 
     /** Returns what the bean throws for the message; null if it succeeds. */
@@ -36,6 +36,8 @@ public final class SimulatedQueue {
     public final List<String> takenElsewhere;
     /** How long the next delivery of a message takes. */
     public final Map<String, Duration> slow = new HashMap<>();
+    /** How long each other delivery takes. */
+    public Function<String, Duration> takes = id -> Duration.ZERO;
     public final Map<String, String> bodies = new HashMap<>();
 
     /** Where the ports of later restarts keep their files. */
@@ -63,7 +65,7 @@ public final class SimulatedQueue {
             @Override
             public Duration begin(String id) {
                 calls.add(id);
-                return Objects.requireNonNullElse(slow.remove(id), Duration.ZERO);
+                return Objects.requireNonNullElse(slow.remove(id), takes.apply(id));
             }
 
             @Override
@@ -90,6 +92,18 @@ public final class SimulatedQueue {
             work.runAll();
             consumer.crash();
         }
+        startServer();
+    }
+
+    /** As {@link #restartServer}, but the old port has no time to stop. */
+    public void killServer(Duration down) {
+        time.cancelTimers();
+        consumer.crash();
+        time.advance(down);
+        startServer();
+    }
+
+    private void startServer() {
         ListenerPortBuilder builder = ListenerPort.builder(new PortIdentity("simulated", "shop", "ORDERS"), consumer)
                 .settings(() -> settings).work(work).scheduler(time).clock(time).messages(model);
         directory.ifPresent(builder::crashNotes);

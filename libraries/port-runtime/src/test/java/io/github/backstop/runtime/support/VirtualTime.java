@@ -28,6 +28,10 @@ public final class VirtualTime extends Clock implements PortScheduler {
         return due.size();
     }
 
+    void cancelTimers() {
+        due.clear();
+    }
+
     public void advance(Duration step) {
         now = now.plus(step);
         if (due.isEmpty()) {
