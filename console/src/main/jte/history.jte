@@ -24,6 +24,7 @@
     @template.part.tab(newest.with("kind", "ACTION").href(), "Audit", kind.equals("ACTION"))
     @template.part.tab(newest.with("kind", "FAILURE").href(), "Failures", kind.equals("FAILURE"))
     @template.part.tab(newest.with("kind", "MOVE").href(), "Moves", kind.equals("MOVE"))
+    @template.part.tab(newest.with("kind", "COMMIT").href(), "Processed after all", kind.equals("COMMIT"))
   </nav>
   <form action="history" class="card padded search">
     <input type="hidden" name="kind" value="${kind}">

@@ -1,4 +1,5 @@
 <%-- SPDX-License-Identifier: Apache-2.0 --%>
+@import io.github.backstop.console.failures.Histories
 @import io.github.backstop.console.pages.failure.FailuresServlet
 @import io.github.backstop.console.pages.html.Visit
 @param FailuresServlet.Listing listing
@@ -28,7 +29,8 @@
         !{String none = listing.hasReadAll() ? "messages match" : "matches in what could be read";}
         <p class="card empty">No ${other}${listing.isComplete() ? none : "matches so far"}.<br>
           @if(listing.criteria().coversAllQueues())
-            This search covers the input, backout, dead-letter and trash queues. A processed message is on none of them.
+            This search covers the input, backout, dead-letter and trash queues.
+            @if(listing.history().isEmpty())${Histories.NOT_RECORDED}@endif
           @elseif(listing.criteria().widened().isPresent())
             This list covers backout and dead-letter queues.
             <a href="${listing.criteria().widened().get().href()}">Search the input and trash queues too</a>.
@@ -36,6 +38,7 @@
             This list covers backout and dead-letter queues. A search for a text alone also covers input and trash queues.
           @endif
           Resent and deleted messages are in the <a href="history?kind=ACTION">audit</a>.</p>
+        @if(!listing.history().isEmpty())@template.failure.history(visit, listing.history())@endif
       @else
         @template.failure.list(listing)
       @endif

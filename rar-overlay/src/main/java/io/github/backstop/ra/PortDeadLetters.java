@@ -13,6 +13,7 @@ import io.github.backstop.ra.requeue.SourceQueue;
 import io.github.backstop.ra.support.OwnThreads;
 import io.github.backstop.runtime.ListenerPort;
 import io.github.backstop.runtime.MessageOperations;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
@@ -40,6 +41,11 @@ final class PortDeadLetters {
         @Override
         public void record(String operator, String text, List<String> messageIds) {
             messages.audit(operator, text, messageIds);
+        }
+
+        @Override
+        public void recordMove(String operator, String text, List<String> messageIds, Instant began) {
+            messages.auditMove(operator, text, messageIds, began);
         }
 
         @Override

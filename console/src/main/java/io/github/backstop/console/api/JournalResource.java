@@ -7,6 +7,7 @@ import io.github.backstop.console.api.http.ValueRule;
 import io.github.backstop.console.api.model.JournalPage;
 import io.github.backstop.console.api.model.Message;
 import io.github.backstop.console.failures.FailedMessages;
+import io.github.backstop.console.failures.Histories;
 import io.github.backstop.console.failures.Requester;
 import io.github.backstop.fleet.journal.HistoryQuery;
 import io.github.backstop.fleet.journal.Journal;
@@ -55,7 +56,8 @@ public class JournalResource {
     @Path("history")
     @Operation(summary = "List journal entries, newest first. The status is 503 while the journal is unavailable.")
     public JournalPage listHistory(@QueryParam("port") @DefaultValue("") String port,
-            @Parameter(description = "FAILURE, MOVE, EVENT or ACTION. ACTION alone is the audit.")
+            @Parameter(description = "FAILURE, MOVE, COMMIT, EVENT or ACTION. ACTION alone is the audit. MOVE also "
+                    + "lists the actions that moved a message.")
             @QueryParam("kind") List<String> kinds,
             @Parameter(description = "An id in any case, with or without ID:, or its last 16 characters.")
             @QueryParam("messageId") @DefaultValue("") String messageId,
@@ -67,7 +69,8 @@ public class JournalResource {
             @Parameter(description = "At or after this time.")
             @QueryParam("from") @Accepts(ValueRule.TIME) Instant from,
             @Parameter(description = "Before this time.") @QueryParam("to") @Accepts(ValueRule.TIME) Instant to) {
-        List<JournalEntry> entries = journal.history(HistoryQuery.latest(most).port(port).messageId(messageId).job(job)
+        List<JournalEntry> entries = new Histories(journal, messages).read(HistoryQuery.latest(most).port(port)
+                .messageId(messageId).job(job)
                 .kinds(kinds.stream().map(JournalResource::kind).toArray(JournalEntry.Kind[]::new))
                 .operator(operator).between(Optional.ofNullable(from), Optional.ofNullable(to))
                 .before(Objects.requireNonNullElse(before, Long.MAX_VALUE)));
@@ -107,6 +110,6 @@ public class JournalResource {
     private static JournalEntry.Kind kind(String name) {
         return Stream.of(JournalEntry.Kind.values()).filter(kind -> kind.name().equalsIgnoreCase(name.strip()))
                 .findFirst()
-                .orElseThrow(() -> ParameterCheck.invalid("kind", name, "FAILURE, MOVE, EVENT or ACTION"));
+                .orElseThrow(() -> ParameterCheck.invalid("kind", name, "FAILURE, MOVE, COMMIT, EVENT or ACTION"));
     }
 }

@@ -6,6 +6,9 @@ import io.github.backstop.console.api.http.ParameterCheck;
 import io.github.backstop.console.api.http.ValueRule;
 import io.github.backstop.console.api.model.SearchAnswer;
 import io.github.backstop.console.failures.FailedMessages;
+import io.github.backstop.console.failures.Histories;
+import io.github.backstop.console.failures.SearchResult;
+import io.github.backstop.fleet.journal.Journal;
 import io.github.backstop.fleet.member.Fleet;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -32,6 +35,9 @@ public class SearchResource {
     private FailedMessages messages;
     @Inject
     private Fleet fleet;
+
+    @Inject
+    private Journal journal;
     @Inject
     private HttpServletRequest request;
 
@@ -42,7 +48,9 @@ public class SearchResource {
     public SearchAnswer searchQueues(
             @Parameter(required = true, description = QueryParameters.TEXT) @QueryParam("text") String text,
             @QueryParam("port") @Accepts(ValueRule.TEXT) String port) {
-        return SearchAnswer.of(messages.search(fleet, Objects.toString(port, ""),
-                ParameterCheck.required("text", text), "", MOST_FAILED, ConsoleApi.requester(request)));
+        String onlyPort = Objects.toString(port, "");
+        SearchResult found = messages.search(fleet, onlyPort, ParameterCheck.required("text", text), "", MOST_FAILED,
+                ConsoleApi.requester(request));
+        return SearchAnswer.of(found).with(new Histories(journal, messages).ofMissing(found, onlyPort, text));
     }
 }

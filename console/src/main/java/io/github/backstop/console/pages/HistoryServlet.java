@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.console.pages;
 
+import io.github.backstop.console.failures.FailedMessages;
+import io.github.backstop.console.failures.Histories;
 import io.github.backstop.console.pages.html.Link;
 import io.github.backstop.console.pages.html.View;
 import io.github.backstop.console.pages.html.ViewServlet;
@@ -26,6 +28,7 @@ public class HistoryServlet extends ViewServlet {
     private static final int PAGE_SIZE = 100;
 
     @Inject transient Journal journal;
+    @Inject transient FailedMessages messages;
 
     /** @param older the next page, if there is one */
     public record Page(Visit visit, List<JournalEntry> entries, Optional<Link> older, JournalStatus journal) {
@@ -39,12 +42,13 @@ public class HistoryServlet extends ViewServlet {
 
     @Override
     protected View view(Visit visit) {
-        String kind = visit.choice("kind", "", "EVENT", "ACTION", "FAILURE", "MOVE");
+        String kind = visit.choice("kind", "", "EVENT", "ACTION", "FAILURE", "MOVE", "COMMIT");
         String before = visit.get("before");
         if (!before.matches("\\d{0,18}")) {
             throw new InvalidRequestException("%s must be the number of an entry.", Wording.parameter("before"));
         }
-        List<JournalEntry> found = journal.history(new HistoryQuery(PAGE_SIZE + 1, visit.get("port"),
+        List<JournalEntry> found = new Histories(journal, messages).read(new HistoryQuery(PAGE_SIZE + 1,
+                visit.get("port"),
                 kind.isEmpty() ? Set.of() : Set.of(JournalEntry.Kind.valueOf(kind)), visit.get("messageId"),
                 visit.get("job"), before.isEmpty() ? Long.MAX_VALUE : Long.parseLong(before), visit.get("operator"),
                 visit.link().time("from"), visit.link().time("to")));

@@ -5,6 +5,7 @@ import io.github.backstop.port.failure.FailedDelivery;
 import io.github.backstop.port.failure.FailureCause;
 import io.github.backstop.port.failure.Fingerprint;
 import io.github.backstop.port.failure.Rejection;
+import io.github.backstop.port.journal.RepeatedDelivery;
 import io.github.backstop.port.state.PortIdentity;
 import io.github.backstop.port.verdict.DeliveryOutcome;
 import io.github.backstop.runtime.retry.BrokenBody;
@@ -13,6 +14,7 @@ import io.github.backstop.runtime.retry.MessageStates;
 import io.github.backstop.runtime.retry.Outcome;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 
@@ -53,6 +55,8 @@ public final class Delivery implements Admission {
     boolean hung;
     Outcome outcome; // null until it has ended, or its transaction has timed out
     volatile Map<String, String> traits = Map.of();
+    /** Its messages that may have failed before; null without any. Only the thread that entered uses it. */
+    Set<RepeatedDelivery> repeated;
 
     Delivery(Activation activation, Object bean, boolean probe) {
         this.activation = activation;

@@ -9,6 +9,7 @@ import io.github.backstop.port.failure.FailureCause;
 import io.github.backstop.port.failure.FailureSource;
 import io.github.backstop.port.failure.RootCauses;
 import io.github.backstop.port.journal.JournalRecorder;
+import io.github.backstop.port.journal.RepeatedDelivery;
 import io.github.backstop.port.state.PortState;
 import io.github.backstop.port.verdict.DeliveryOutcome;
 import io.github.backstop.runtime.retry.CrashNotes;
@@ -16,6 +17,7 @@ import io.github.backstop.runtime.retry.FailureRecord;
 import io.github.backstop.runtime.retry.MessageKey;
 import io.github.backstop.runtime.retry.Outcome;
 import java.time.Instant;
+import java.util.LinkedHashSet;
 import java.util.Optional;
 
 /**
@@ -69,6 +71,7 @@ record DeliveryReports(ListenerPort port, GuardedState guarded, Judgement judgem
         } finally {
             guarded.release();
         }
+        noteIfRepeated(delivery, messageId, Math.max(providerCount, delivery.deliveryCount));
         // With the default limit of one delivery, every new message is "at its limit".
         if (delivery.deliveryCount > 1) {
             long limit = delivery.activation.mode().retries().deliveriesBeforeStop().orElse(Long.MAX_VALUE);
@@ -77,6 +80,18 @@ record DeliveryReports(ListenerPort port, GuardedState guarded, Judgement judgem
             }
         }
         return true;
+    }
+
+    /** A redelivery needs no filter, which cannot yet know of a failure that has just happened on another server. */
+    private static void noteIfRepeated(Delivery delivery, String messageId, int count) {
+        if (messageId == null
+                || (count <= 1 && !JournalRecorder.OF_THIS_SERVER.mayHaveFailed(messageId, delivery.traits))) {
+            return;
+        }
+        if (delivery.repeated == null) {
+            delivery.repeated = new LinkedHashSet<>();
+        }
+        delivery.repeated.add(new RepeatedDelivery(messageId, delivery.fingerprint(), count));
     }
 
     void timedOut(Delivery delivery, FailureCause cause) {
@@ -121,6 +136,11 @@ record DeliveryReports(ListenerPort port, GuardedState guarded, Judgement judgem
         }
         if (delivery.hung) {
             port.health().reportEnded(delivery);
+        }
+        if (delivery.repeated != null && outcome == DeliveryOutcome.COMMITTED) {
+            for (RepeatedDelivery message : delivery.repeated) {
+                JournalRecorder.OF_THIS_SERVER.committed(notices.port(), message, guarded.now());
+            }
         }
         if (excused) {
             FailureCause cause = RootCauses.of(thrown, delivery.reported, delivery.diagnosis);

@@ -19,6 +19,7 @@ import io.github.backstop.port.message.QueuedMessages;
 import io.github.backstop.port.message.WatchedQueues;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
+import java.time.Instant;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
@@ -147,8 +148,12 @@ public final class MessageOperations {
         String id = oneLine(messageId);
         try {
             verb.check(place);
+            Instant began = clock.instant(); // a resent message can be processed before the call returns
             String done = action.get();
-            write(PortMessage.MESSAGE_HANDLED, id, operator, id, done, name(operator));
+            PortMessage handled = PortMessage.MESSAGE_HANDLED;
+            log.write(handled, port, id, done, name(operator));
+            history.addMove(new HistoryEntry(began, handled.id(), handled.sentence(port, id, done, name(operator)), id,
+                    name(operator)), List.of(id));
             if (place == MessagePlace.INPUT) {
                 outages.removed(id.toLowerCase(Locale.ROOT).replaceFirst("^id:", "ID:")); // as JMS writes it
             }
@@ -178,20 +183,25 @@ public final class MessageOperations {
      * @param text what was done, such as "deleted from ORDERS.BOQ"
      */
     public void audit(String operator, String text, List<String> messageIds) {
-        report(operator, text, messageIds, history::add);
+        report(operator, text, messageIds, clock.instant(), history::add);
+    }
+
+    /** As {@link #audit}, for messages that were taken off a queue from that time on. */
+    public void auditMove(String operator, String text, List<String> messageIds, Instant began) {
+        report(operator, text, messageIds, began, history::addMove);
     }
 
     /** As {@link #audit}, for what is in the journal already. */
     public void note(String operator, String text, List<String> messageIds) {
-        report(operator, text, messageIds, (entry, ids) -> history.keep(entry));
+        report(operator, text, messageIds, clock.instant(), (entry, ids) -> history.keep(entry));
     }
 
-    private void report(String operator, String text, List<String> messageIds,
+    private void report(String operator, String text, List<String> messageIds, Instant at,
             BiConsumer<HistoryEntry, List<String>> record) {
         for (int from = 0; from == 0 || from < messageIds.size(); from += IDS_PER_LINE) {
             List<String> ids = messageIds.subList(from, Math.min(from + IDS_PER_LINE, messageIds.size()));
             log.write(PortMessage.AUDIT, port, text, name(operator), ids.isEmpty() ? "" : ": " + String.join(" ", ids));
-            record.accept(new HistoryEntry(clock.instant(), PortMessage.AUDIT.id(), oneLine(text),
+            record.accept(new HistoryEntry(at, PortMessage.AUDIT.id(), oneLine(text),
                     ids.size() == 1 ? oneLine(ids.get(0)) : "", name(operator)), ids);
         }
     }

@@ -65,6 +65,12 @@ public final class PortHistory implements PortEventListener {
         keep(entry);
     }
 
+    /** The same for an action with which an operator has taken the messages off a queue. */
+    public synchronized void addMove(HistoryEntry entry, List<String> messageIds) {
+        JournalRecorder.OF_THIS_SERVER.movedByOperator(port, entry, messageIds);
+        keep(entry);
+    }
+
     /** Adds an entry without passing it to the journal. */
     public synchronized void keep(HistoryEntry entry) {
         entries.addLast(entry);

@@ -10,6 +10,7 @@ import io.github.backstop.console.api.model.Waiting;
 import io.github.backstop.console.check.CheckReport;
 import io.github.backstop.console.failures.FailureGroups;
 import io.github.backstop.console.failures.Freshness;
+import io.github.backstop.console.failures.Histories;
 import io.github.backstop.console.failures.JobState;
 import io.github.backstop.console.failures.JobStatus;
 import io.github.backstop.console.failures.MessagePage;
@@ -130,6 +131,11 @@ public final class ProgressHeaders {
                     Format.count(found.hits().size(), "hit")));
         }
         warn(found.unread(), headers);
+        if (!found.history().isEmpty()) {
+            headers.add(NOTICE, notice("The search has found this message on no queue. This is its history."));
+        } else if (search.state() == JobState.DONE && found.hits().isEmpty()) {
+            headers.add(NOTICE, notice("%s", Histories.NOT_RECORDED));
+        }
         found.hits().stream().map(hit -> commands(hit.state())).distinct()
                 .forEach(text -> headers.add(NOTICE, notice("%s", text)));
     }

@@ -72,16 +72,23 @@ final class TextViews {
                     job.action() + (job.dryRun() ? " (dry run)" : ""), job.state(), job.total(), job.done(),
                     job.refused(), job.operator()));
         } else if (answer instanceof JournalPage page) {
-            return table(page.entries(), entry -> new EntryRow(entry.at(), entry.kind(), entry.server(), entry.port(),
-                    entry.operator(), entry.messageId(), joined(entry.text(), "; ", entry.detail())));
+            return entries(page.entries());
         } else if (answer instanceof CheckReport report) {
             return new Message(report.text());
         }
         return answer;
     }
 
+    private static Object entries(List<JournalEntry> entries) {
+        return table(entries, entry -> new EntryRow(entry.at(), entry.kind(), entry.server(), entry.port(),
+                entry.operator(), entry.messageId(), joined(entry.text(), "; ", entry.detail())));
+    }
+
     /** An empty table reads "none", which only a search that has read everything may say. */
     private static Object hits(SearchAnswer found) {
+        if (!found.history().isEmpty()) {
+            return entries(found.history());
+        }
         if (found.hits().isEmpty() && !(found.search().state() == JobState.DONE && found.unread().isEmpty())) {
             return new Message("No match in what was read. The search is incomplete.");
         }

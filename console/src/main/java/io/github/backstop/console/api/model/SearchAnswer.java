@@ -5,6 +5,7 @@ import io.github.backstop.console.failures.MessagePage;
 import io.github.backstop.console.failures.SearchHit;
 import io.github.backstop.console.failures.SearchProgress;
 import io.github.backstop.console.failures.SearchResult;
+import io.github.backstop.fleet.journal.JournalEntry;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -16,7 +17,9 @@ public record SearchAnswer(
         @Schema(description = "The matches, those that most need attention first.") List<SearchHit> hits,
         @Schema(description = "A sentence for each part that was not searched or is not listed. Only if the search is "
                 + "DONE and this is empty do no hits mean that no queue has such a message.") List<String> unread,
-        SearchProgress search) {
+        SearchProgress search,
+        @Schema(description = "If the text is the id of a message that is on no queue: its latest entries in the "
+                + "journal. A message that was processed without a failure has none.") List<JournalEntry> history) {
 
     public static SearchAnswer of(SearchResult result) {
         MessagePage failed = result.failed();
@@ -31,6 +34,10 @@ public record SearchAnswer(
         }
         unread.addAll(result.unread());
         return new SearchAnswer(Stream.concat(result.others().stream(), failed.messages().stream().map(SearchHit::of))
-                .sorted(Comparator.comparing(SearchHit::state)).toList(), unread, progress);
+                .sorted(Comparator.comparing(SearchHit::state)).toList(), unread, progress, List.of());
+    }
+
+    public SearchAnswer with(List<JournalEntry> entries) {
+        return new SearchAnswer(hits, unread, search, entries);
     }
 }

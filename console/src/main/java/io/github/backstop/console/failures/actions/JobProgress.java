@@ -38,6 +38,8 @@ final class JobProgress {
     /** The items from {@code next} up to this one may have been touched already. */
     private int doubtUntil;
     private long revision;
+    /** Every message since the last checkpoint was touched after this time. */
+    private Optional<Instant> checkpointed = Optional.empty();
     private String refusal = "";
     private String lastRefusal;
     private String note = "";
@@ -167,10 +169,11 @@ final class JobProgress {
         Checkpoint checkpoint = new Checkpoint(++revision, new JobPosition(state, done, gone, refused, inDoubt,
                 processed, failedAgain, notes(), lastRefusal, ended,
                 keeps ? Optional.of(now.plus(job.keep())) : Optional.empty(), next, announcedUntil, seen),
-                Map.copyOf(outcomes), actions(audit), actions(announced),
+                Map.copyOf(outcomes), actions(audit, checkpointed.orElse(now)), actions(announced, now),
                 coming.stream().filter(item -> keeps && item.descriptor().isPresent()).toList());
         outcomes.clear();
         audit.clear();
+        checkpointed = Optional.of(now);
         return checkpoint;
     }
 
@@ -180,8 +183,9 @@ final class JobProgress {
         return Stream.of(doubt, note, refusal).filter(text -> !text.isEmpty()).collect(Collectors.joining(" "));
     }
 
-    private List<OperatorAction> actions(Map<Heading, List<String>> entries) {
+    private List<OperatorAction> actions(Map<Heading, List<String>> entries, Instant began) {
         return entries.entrySet().stream().map(entry -> new OperatorAction(operator, entry.getKey().port(), job.id(),
-                entry.getKey().text(), entry.getValue())).toList();
+                entry.getKey().text(), entry.getValue()))
+                .map(action -> action.messageIds().isEmpty() ? action : action.moving(began)).toList();
     }
 }

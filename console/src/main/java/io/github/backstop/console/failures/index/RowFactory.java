@@ -7,9 +7,11 @@ import io.github.backstop.console.failures.FailedMessage;
 import io.github.backstop.fleet.journal.Failure;
 import io.github.backstop.fleet.journal.FailureSpan;
 import io.github.backstop.fleet.journal.JournalEntry;
+import io.github.backstop.fleet.journal.Sighting;
 import io.github.backstop.fleet.queues.FailureQueue;
 import io.github.backstop.port.failure.Cause;
 import io.github.backstop.port.failure.CauseLine;
+import io.github.backstop.port.failure.IdSearch;
 import io.github.backstop.port.failure.Variants;
 import io.github.backstop.port.management.ScannedMessage;
 import java.time.Instant;
@@ -47,12 +49,21 @@ final class RowFactory {
         Optional<JournalEntry> entry = failures.map(FailureSpan::latest);
         long time = entry.map(known -> known.at().toEpochMilli()).orElse(message.time());
         return new FailedMessage(message.name(), cut(message.messageId()), cut(message.correlationId()),
-                queue.queueManager(), queue.name(), deadLetterQueue && (message.deadLetter() != null || !backoutQueue),
+                queue.queueManager(), queue.name(), isDeadLetter(message),
                 origin.port(), origin.queue(), origin.resendTarget(), Instant.ofEpochMilli(time), message.length(),
                 message.format(), cause(message, entry.flatMap(JournalEntry::failure)),
                 detail(entry.map(JournalEntry::text).orElse(message.detail())),
                 Instant.ofEpochMilli(failures.map(known -> known.since().toEpochMilli()).orElse(time)),
                 Optional.of(message.expiresAt()).filter(millis -> millis > 0).map(Instant::ofEpochMilli));
+    }
+
+    Sighting sighting(ScannedMessage message, FailureSpan failures) {
+        return new Sighting(failures.latest(), IdSearch.whole(message.name()),
+                (isDeadLetter(message) ? "dead-letter queue " : "backout queue ") + queue.name());
+    }
+
+    private boolean isDeadLetter(ScannedMessage message) {
+        return deadLetterQueue && (message.deadLetter() != null || !backoutQueue);
     }
 
     private Cause cause(ScannedMessage message, Optional<Failure> failure) {

@@ -4,6 +4,7 @@ package io.github.backstop.console.pages.failure;
 import io.github.backstop.console.failures.FailedMessages;
 import io.github.backstop.console.failures.FailureGroup;
 import io.github.backstop.console.failures.FailureGroups;
+import io.github.backstop.console.failures.Histories;
 import io.github.backstop.console.failures.JobState;
 import io.github.backstop.console.failures.MessagePage;
 import io.github.backstop.console.failures.SearchHit;
@@ -13,6 +14,7 @@ import io.github.backstop.console.pages.html.ViewServlet;
 import io.github.backstop.console.pages.html.Visit;
 import io.github.backstop.console.retrying.RetryingMessages;
 import io.github.backstop.fleet.journal.Journal;
+import io.github.backstop.fleet.journal.JournalEntry;
 import io.github.backstop.fleet.journal.JournalStatus;
 import io.github.backstop.fleet.member.Fleet;
 import io.github.backstop.fleet.member.FleetPort;
@@ -51,7 +53,7 @@ public class FailuresServlet extends ViewServlet {
 
     /** One page of the messages that match, and for a search of all queues what it has found on the others. */
     public record Listing(Visit visit, Criteria criteria, Optional<FailureGroup> group, MessagePage page,
-            List<SearchHit> others, List<String> unread) {
+            List<SearchHit> others, List<String> unread, List<JournalEntry> history) {
 
         /** A finished list stands still, so that its rows can be read and ticked. */
         public boolean isGrowing() {
@@ -85,6 +87,7 @@ public class FailuresServlet extends ViewServlet {
                 : new SearchResult(messages.page(criteria.query(), cursor, PAGE_SIZE, visit.requester()), List.of(),
                         List.of());
         return new View("failure/messages", new Listing(visit, criteria, criteria.group(messages), found.failed(),
-                cursor.isEmpty() ? found.others() : List.of(), found.unread()));
+                cursor.isEmpty() ? found.others() : List.of(), found.unread(), !criteria.coversAllQueues() ? List.of()
+                        : new Histories(journal, messages).ofMissing(found, visit.get("port"), visit.get("text"))));
     }
 }

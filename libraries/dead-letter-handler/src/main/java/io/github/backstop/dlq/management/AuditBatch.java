@@ -3,6 +3,7 @@ package io.github.backstop.dlq.management;
 
 import io.github.backstop.dlq.Outcome;
 import io.github.backstop.dlq.Redrive;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -13,9 +14,15 @@ final class AuditBatch implements AutoCloseable {
     private final Audit audit;
     private final String operator;
     private final String text;
+    private final boolean moves;
     private final List<String> ids = new ArrayList<>();
+    /** No message of the present batch was touched earlier. A unit of work can span two batches, so it lags by one. */
+    private Instant began = Instant.now();
+    private Instant flushed = began;
 
-    AuditBatch(Audit audit, String operator, String text) {
+    /** @param moves whether the action takes its messages off their queue */
+    AuditBatch(Audit audit, String operator, String text, boolean moves) {
+        this.moves = moves;
         this.audit = audit;
         this.operator = operator;
         this.text = text;
@@ -35,10 +42,17 @@ final class AuditBatch implements AutoCloseable {
     }
 
     private void flush() {
-        if (!ids.isEmpty()) {
-            audit.record(operator, text, List.copyOf(ids));
-            ids.clear();
+        if (ids.isEmpty()) {
+            return;
         }
+        if (moves) {
+            audit.recordMove(operator, text, List.copyOf(ids), began);
+        } else {
+            audit.record(operator, text, List.copyOf(ids));
+        }
+        ids.clear();
+        began = flushed;
+        flushed = Instant.now();
     }
 
     @Override

@@ -135,7 +135,7 @@ public final class ManagedDeadLetters implements DeadLetterQueueMXBean {
     }
 
     private AuditBatch redriven(String queue, String operator) {
-        return new AuditBatch(audit, operator, REDRIVEN_FROM + queue);
+        return new AuditBatch(audit, operator, REDRIVEN_FROM + queue, true);
     }
 
     private String run(Redrive one, String queue, String what, RedriveOrder order, String operator)

@@ -23,7 +23,7 @@ final class EntryInserts {
 
     private static final String INSERT = "insert into backstop_entry (kind, occurred_at, server, port, code, summary, "
             + "operator_name, job, message_id, fingerprint, put_time_hash, origin_queue, bean, delivery_count, "
-            + "exception_class, frame, trace, subscription_queue) values (" + Sql.placeholders(18) + ")";
+            + "exception_class, frame, trace, subscription_queue, is_move) values (" + Sql.placeholders(19) + ")";
 
     private final String writer = UUID.randomUUID().toString();
     private final String server;
@@ -32,20 +32,26 @@ final class EntryInserts {
         this.server = server;
     }
 
-    /** Returns the number of rows written. */
-    int insert(Connection connection, Backlog.Batch batch) throws SQLException {
+    /** @param unknown the commits that were left out, because the journal has no failure of their messages */
+    record Written(int rows, List<PendingEntry> unknown) { }
+
+    Written insert(Connection connection, Backlog.Batch batch) throws SQLException {
         Sql.update(connection, "insert into backstop_writer values (?, 0, current_timestamp) on conflict do nothing",
                 writer);
         if (Sql.update(connection, "update backstop_writer set batch = ?, written_at = current_timestamp "
                 + "where id = ? and batch < ?", batch.number(), writer, batch.number()) == 0) {
-            return 0;
+            return new Written(0, List.of());
         }
         List<Object[]> rows = new ArrayList<>();
         Map<MessageKey, Integer> looping = new HashMap<>();
         Map<String, String> oldByNewId = new HashMap<>();
+        List<PendingEntry> commits = new ArrayList<>();
         for (PendingEntry entry : batch.entries()) {
             if (entry.isCopy()) {
                 oldByNewId.put(entry.get("messageId"), entry.get("oldId"));
+                continue;
+            } else if (entry.is(JournalEntry.Kind.COMMIT)) {
+                commits.add(entry);
                 continue;
             }
             for (String messageId : entry.messageIds()) {
@@ -64,10 +70,13 @@ final class EntryInserts {
                     + "and put_time_hash = ? and fingerprint = ? and delivery_count between 2 and ?",
                     key.messageId(), key.putTimeHash(), key.fingerprint(), message.getValue() - ATTEMPTS_KEPT);
         }
-        return rows.size();
+        Sightings.replaceBy(connection, batch.entries());
+        Map<Boolean, List<PendingEntry>> byEarlierFailure = LaterCommits.partition(connection, commits);
+        insert(connection, byEarlierFailure.get(true));
+        return new Written(rows.size() + byEarlierFailure.get(true).size(), byEarlierFailure.get(false));
     }
 
-    /** Writes entries that never wait in the backlog, because they belong to the caller's transaction. */
+    /** Writes entries in the caller's transaction. They get no fingerprint, which only a failure may have. */
     void insert(Connection connection, List<PendingEntry> entries) throws SQLException {
         Sql.batch(connection, INSERT, entries.stream().flatMap(entry -> entry.messageIds().stream()
                 .map(id -> row(entry, new MessageKey(stored(id), "")))).toList());
@@ -77,7 +86,8 @@ final class EntryInserts {
         return new Object[] {entry.get("kind"), entry.at(), server, key(entry, "port"), key(entry, "code"),
             text(entry, "text"), key(entry, "operator"), key(entry, "job"), message.messageId(), message.fingerprint(),
             message.putTimeHash(), text(entry, "queue"), text(entry, "bean"), entry.deliveryCount(),
-            text(entry, "exceptionClass"), text(entry, "frame"), text(entry, "trace"), key(entry, "subscriptionQueue")};
+            text(entry, "exceptionClass"), text(entry, "frame"), text(entry, "trace"), key(entry, "subscriptionQueue"),
+            entry.isOperatorsMove()};
     }
 
     /** An action is recorded with the id as its operator wrote it. */

@@ -3,9 +3,11 @@ package io.github.backstop.fleet.journal;
 
 import io.github.backstop.common.privacy.Sentence;
 import io.github.backstop.fleet.journal.FailureMatches.Candidate;
+import io.github.backstop.port.event.PortMessage;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -23,7 +25,13 @@ import java.util.stream.Collectors;
 /** Reads entries. */
 final class EntryQueries {
 
+    /** Picks the moves among the actions. Up to 0.14.0, only those made through a port can be told. */
+    static final String BY_OPERATOR = "(is_move or code = '" + PortMessage.MESSAGE_HANDLED.id() + "')";
     private static final int IDS_PER_QUERY = 100;
+    private static final Comparator<JournalEntry> AS_WRITTEN = Comparator.comparingLong(JournalEntry::id);
+    /** Servers and jobs write late, so what an action has led to can be written before it. */
+    private static final Comparator<JournalEntry> AS_HAPPENED =
+            Comparator.comparing(JournalEntry::at).thenComparing(AS_WRITTEN);
 
     private EntryQueries() { }
 
@@ -33,8 +41,8 @@ final class EntryQueries {
         for (String id : ids) {
             entries.addAll(newestOfEachKind(connection, query.messageId(id)));
         }
-        return entries.stream().sorted(Comparator.comparingLong(JournalEntry::id).reversed()).limit(query.limit())
-                .toList();
+        Comparator<JournalEntry> order = query.messageId().isEmpty() ? AS_WRITTEN : AS_HAPPENED;
+        return entries.stream().sorted(order.reversed()).limit(query.limit()).toList();
     }
 
     /** One query for each kind, so that each is a short range of an index however long the history is. */
@@ -58,19 +66,37 @@ final class EntryQueries {
             more.append("occurred_at < ? and ");
             values.add(time);
         });
+        Optional<Instant> pageEnd = query.messageId().isEmpty() ? Optional.empty() : timeOf(connection, query.before());
+        more.append(pageEnd.isEmpty() ? "id < ?" : "(occurred_at, id) < (?, ?)");
+        pageEnd.ifPresent(values::add);
+        values.add(query.before());
         // H2 reads in index order only if ORDER BY also names the index's constant columns.
-        String sql = "select * from backstop_entry where "
+        String order = !query.messageId().isEmpty() ? "occurred_at desc, id desc"
+                : filters.keySet().stream().findFirst().map(column -> column + ", ").orElse("") + "kind, id desc";
+        String select = "select * from backstop_entry where "
                 + filters.keySet().stream().map(column -> column + " = ? and ").collect(Collectors.joining())
-                + more + "kind = ? and id < ? order by "
-                + filters.keySet().stream().findFirst().map(column -> column + ", ").orElse("")
-                + "kind, id desc limit " + query.limit();
+                + more;
         List<JournalEntry> entries = new ArrayList<>();
-        for (JournalEntry.Kind kind : query.kinds()) {
-            List<Object> parameters = new ArrayList<>(values);
-            Collections.addAll(parameters, kind.name(), query.before());
-            entries.addAll(Sql.query(connection, sql, EntryQueries::entry, parameters.toArray()));
+        for (String kind : conditions(query.kinds())) {
+            entries.addAll(Sql.query(connection, select + " and " + kind + " order by " + order + " limit "
+                    + query.limit(), EntryQueries::entry, values.toArray()));
         }
         return entries;
+    }
+
+    /** An operator's move belongs to the audit and to the moves. */
+    private static List<String> conditions(Set<JournalEntry.Kind> kinds) {
+        List<String> conditions = new ArrayList<>();
+        kinds.forEach(kind -> conditions.add("kind = '" + kind.name() + "'"));
+        if (kinds.contains(JournalEntry.Kind.MOVE) && !kinds.contains(JournalEntry.Kind.ACTION)) {
+            conditions.add("kind = 'ACTION' and " + BY_OPERATOR);
+        }
+        return conditions;
+    }
+
+    private static Optional<Instant> timeOf(Connection connection, long entry) throws SQLException {
+        return Sql.query(connection, "select occurred_at from backstop_entry where id = ?",
+                row -> Sql.instant(row, "occurred_at").orElseThrow(), entry).stream().findFirst();
     }
 
     static Map<MessageKey, List<FailureSpan>> spans(Connection connection, Collection<MessageKey> messages)
@@ -119,7 +145,7 @@ final class EntryQueries {
                 failure.isPresent() ? "" : StoredText.trace(row.getString("port"), row.getString("trace")));
     }
 
-    /** Deletes a message's failures, moves and events, and returns their number. */
+    /** Deletes all of a message's entries but the audit, and returns their number. */
     static int erase(Connection connection, String messageId) throws SQLException {
         // A stop that a bean asked for, or that a restart or a cluster passed on, has the id only in its text.
         List<Object[]> naming = new ArrayList<>();

@@ -9,7 +9,7 @@ import java.util.Set;
 /**
  * Selects one page of the history, newest first. An empty string matches everything.
  *
- * @param before   only entries with a smaller id match
+ * @param before   only entries that are listed after the one with this id match
  * @param operator a user's name, from whatever address
  * @param from     inclusive
  * @param to       exclusive

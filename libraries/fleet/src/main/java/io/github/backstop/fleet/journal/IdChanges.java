@@ -26,6 +26,16 @@ final class IdChanges {
                     EntryInserts.stored(change.getKey()), EntryInserts.stored(change.getValue())}).toList());
     }
 
+    /** Returns those that a message got in place of another. */
+    static Set<String> newAmong(Connection connection, List<String> ids) throws SQLException {
+        Set<String> found = new TreeSet<>();
+        for (List<String> part : Sql.partition(ids, IDS_PER_QUERY)) {
+            found.addAll(Sql.query(connection, "select new_id from backstop_id_change where new_id in ("
+                    + Sql.placeholders(part.size()) + ")", row -> row.getString(1), part.toArray()));
+        }
+        return found;
+    }
+
     /** Returns these ids with all earlier and later ones. */
     static Set<String> around(Connection connection, Collection<String> ids) throws SQLException {
         Set<String> all = withEarlier(connection, ids);

@@ -44,7 +44,7 @@ public final class Journal implements AutoCloseable {
         shared = new SharedDatabase(database, settings, clock);
         queue = new JournalQueue(server);
         backlog = new Backlog(queue, new JournalSpool(settings.directory()), clock);
-        writer = new JournalWriter(database, backlog, settings, clock);
+        writer = new JournalWriter(database, backlog, queue, settings, clock);
         writer.start();
     }
 
@@ -113,6 +113,22 @@ public final class Journal implements AutoCloseable {
         }
     }
 
+    /** Records where failed messages are, unless their histories already say how they got there. */
+    public void found(List<Sighting> seen) {
+        if (!settings.enabled() || seen.isEmpty()) {
+            return;
+        }
+        List<Sighting> unexplained = read(connection -> Sightings.unexplained(connection, seen));
+        if (!unexplained.isEmpty()) {
+            // Another server may be reading the same queue.
+            shared.exclusively(connection -> {
+                new EntryInserts(settings.server()).insert(connection, Sightings.unexplained(connection, unexplained)
+                        .stream().map(one -> Sightings.entry(one, clock.instant())).toList());
+                return null;
+            });
+        }
+    }
+
     /** Returns the ids that a message got after this one, which may be spelled in any way, or be only its end. */
     public Set<String> laterIds(String messageId) {
         return database.transaction(connection -> IdChanges.after(connection, messageId));
@@ -155,8 +171,8 @@ public final class Journal implements AutoCloseable {
     }
 
     /**
-     * Deletes a message's failures, moves and events under {@link #allIds}, on all servers that share the database,
-     * and audits that. The audit of what operators did with the message stays: it holds none of its content.
+     * Deletes a message's entries under {@link #allIds}, on all servers that share the database, and audits that.
+     * The audit of what operators did with the message stays: it holds none of its content.
      *
      * @return the number of entries deleted
      */

@@ -26,11 +26,13 @@ public record JournalEntry(long id, Kind kind, Instant at, String server, String
     public enum Kind {
         /** A delivery failed. */
         FAILURE,
-        /** Backstop moved or discarded a poison message. */
+        /** A port moved or discarded a failed message, or it was found where somebody else had moved it. */
         MOVE,
         /** A port changed its state or reported a problem, or the journal dropped entries. */
         EVENT,
         /** An operator asked for something. */
-        ACTION
+        ACTION,
+        /** A delivery of a message that had failed was committed. */
+        COMMIT
     }
 }

@@ -12,6 +12,8 @@ final class JournalMessage {
             "journal: %s entries were dropped; the causes of some failed messages may be missing");
     static final LogMessage AUDIT = LogMessage.ofConsole("BSTP0753I", "audit: %s: %s");
     static final LogMessage ANNOUNCED = LogMessage.ofConsole("BSTP2600I", "audit: %s: %s");
+    static final LogMessage FOUND = LogMessage.ofConsole("BSTP0759I",
+            "message %s was found on %s; IBM's client and other programs do not report their moves");
     static final LogMessage SPOOL_FAILED = LogMessage.ofConsole("BSTP0754W",
             "journal: unwritten entries could not be kept across the restart in %s: %s");
     static final LogMessage NOT_PRUNED = LogMessage.ofConsole("BSTP0755W",

@@ -4,6 +4,7 @@ package io.github.backstop.fleet.journal;
 import io.github.backstop.common.DaemonThreads;
 import io.github.backstop.common.FullHeap;
 import io.github.backstop.common.privacy.Sentence;
+import io.github.backstop.port.journal.JournalQueue;
 import java.sql.SQLException;
 import java.time.Clock;
 import java.time.Duration;
@@ -22,6 +23,8 @@ final class JournalWriter {
     private static final Duration RETRY_INTERVAL = Duration.ofSeconds(5);
     private static final Duration CHECK_INTERVAL = Duration.ofSeconds(30);
     private static final Duration SLOW = Duration.ofSeconds(10);
+    /** How long the failure before a redelivery may take to be written by another server. */
+    private static final Duration OTHER_WRITERS = Duration.ofSeconds(5);
     private static final int MOST_LOGGED_REASONS = 20;
     // Made in advance, because a full heap has no room for them.
     private static final Sentence STOPPED = new JournalUnavailableException("it has been stopped").sentence();
@@ -32,6 +35,9 @@ final class JournalWriter {
     private final Backlog backlog;
     private final EntryInserts inserts;
     private final Retention retention;
+    private final JournalQueue queue;
+    private final FailureFeed feed;
+    private final JournalSettings settings;
     private final Clock clock;
     private final Thread thread = DaemonThreads.inheriting("backstop-journal", this::run);
     private final Semaphore wakeUp = new Semaphore(0);
@@ -45,7 +51,11 @@ final class JournalWriter {
     private Instant nextCheck = Instant.MIN;
     private boolean announced;
 
-    JournalWriter(JournalDatabase database, Backlog backlog, JournalSettings settings, Clock clock) {
+    JournalWriter(JournalDatabase database, Backlog backlog, JournalQueue queue, JournalSettings settings,
+            Clock clock) {
+        this.queue = queue;
+        this.settings = settings;
+        feed = new FailureFeed(queue.failed(), !settings.dataSource().isEmpty());
         this.database = database;
         this.backlog = backlog;
         this.clock = clock;
@@ -107,7 +117,7 @@ final class JournalWriter {
         try {
             while (!stopping) {
                 pass();
-                if (isWriting() && retention.step()) {
+                if (isWriting() && (feed.isReading() || retention.step())) {
                     continue;
                 }
                 Duration pause = isWriting() ? INTERVAL : RETRY_INTERVAL;
@@ -132,6 +142,12 @@ final class JournalWriter {
                 backlog.reportDrops();
             }
             writeBacklog();
+            if (settings.enabled() && feed.isDue(clock.instant())) {
+                database.write(connection -> {
+                    feed.step(connection, clock.instant());
+                    return null;
+                });
+            }
             if (!announced) {
                 JournalMessage.AVAILABLE.log(database.name());
             }
@@ -164,9 +180,17 @@ final class JournalWriter {
                 return;
             }
             busySince = clock.instant();
-            retention.written(database.write(connection -> inserts.insert(connection, batch)));
+            EntryInserts.Written written = database.write(connection -> inserts.insert(connection, batch));
+            retention.written(written.rows());
             backlog.written();
+            written.unknown().stream().filter(this::mayBeEarly).forEach(commit -> queue.offer(commit.fields(), 0));
             left -= batch.entries().size();
         }
+    }
+
+    /** The failure before this commit may still wait to be written on another server. */
+    private boolean mayBeEarly(PendingEntry commit) {
+        return !settings.dataSource().isEmpty() && commit.deliveryCount() > 1
+                && Duration.between(commit.at(), clock.instant()).abs().compareTo(OTHER_WRITERS) < 0;
     }
 }

@@ -28,6 +28,7 @@ record Migrations(List<String> versions) {
     /** Columns that tables gained later. An earlier console leaves each at its default, or null. */
     private static final List<Column> LATER_COLUMNS = List.of(
             new Column("backstop_entry", "subscription_queue", "varchar"),
+            new Column("backstop_entry", "is_move", "boolean"),
             new Column("backstop_server", "public_key", "varchar not null default ''"),
             new Column("backstop_server", "adapter", "varchar not null default ''"),
             new Column("backstop_server", "console", "varchar not null default ''"),

@@ -14,6 +14,7 @@ import java.util.stream.Stream;
 record PendingEntry(List<String> fields) {
 
     private static final String MESSAGE_ID = "messageId";
+    private static final String MOVE = "move";
     private static final Instant LAST_TIME = Instant.parse("9999-01-01T00:00:00Z");
 
     PendingEntry {
@@ -30,9 +31,12 @@ record PendingEntry(List<String> fields) {
     }
 
     static PendingEntry action(Instant at, LogMessage code, OperatorAction action, List<String> messageIds) {
-        List<String> fields = new ArrayList<>(List.of("kind", "ACTION", "at", at.toString(), "port", action.port(),
-                "code", code.id(), "text", action.text(), "operator", action.operator(),
-                "job", action.job()));
+        List<String> fields = new ArrayList<>(List.of("kind", "ACTION", "at",
+                action.movedFrom().orElse(at).toString(), "port", action.port(), "code", code.id(),
+                "text", action.text(), "operator", action.operator(), "job", action.job()));
+        if (action.movedFrom().isPresent() && !messageIds.isEmpty()) {
+            Collections.addAll(fields, MOVE, "true");
+        }
         messageIds.forEach(id -> Collections.addAll(fields, MESSAGE_ID, id));
         return new PendingEntry(fields);
     }
@@ -57,6 +61,14 @@ record PendingEntry(List<String> fields) {
     /** Returns whether it is no line of the history, but tells which id a message had before. */
     boolean isCopy() {
         return get("kind").equals("COPY");
+    }
+
+    boolean is(JournalEntry.Kind kind) {
+        return get("kind").equals(kind.name());
+    }
+
+    boolean isOperatorsMove() {
+        return get(MOVE).equals("true");
     }
 
     Instant at() {

@@ -38,9 +38,21 @@ public record Fingerprint(String text) {
     }
 
     private static String hash(String value) {
+        return HexFormat.of().toHexDigits(checksum(value));
+    }
+
+    /** Returns the number whose hexadecimal digits stand for this name or value in the text. */
+    public static int checksum(String value) {
         CRC32C checksum = new CRC32C();
         checksum.update(value.getBytes(StandardCharsets.UTF_8));
-        return HexFormat.of().toHexDigits((int) checksum.getValue());
+        return (int) checksum.getValue();
+    }
+
+    /** Returns the digits of a trait's value, or an empty string if it lacks that trait. */
+    public String hashOf(String trait) {
+        String name = hash(trait);
+        return parts().stream().filter(part -> part.length() == 2 * NAME_DIGITS && part.startsWith(name))
+                .map(part -> part.substring(NAME_DIGITS)).findFirst().orElse("");
     }
 
     /** Returns whether the two agree in every trait that both have. A browsed or moved message has other traits. */

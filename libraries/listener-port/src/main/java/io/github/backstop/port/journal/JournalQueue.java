@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.stream.Stream;
 import javax.management.MBeanServer;
 
@@ -28,14 +29,22 @@ public final class JournalQueue {
     private static final String DROPPED = "dropped";
     private static final String REPORTED = "droppedReported";
     private static final String SPOOL = "spoolDirectory";
+    private static final String FAILED = "failedMessages";
 
     private final Queue<Object> entries;
     private final Map<String, Object> state;
+    private final FailureFilter failed;
 
     @SuppressWarnings("unchecked") // JMX proxies have no type arguments
     public JournalQueue(MBeanServer server) {
         entries = SharedObjects.named(server, NAME + "entries", Queue.class, new ArrayBlockingQueue<>(CAPACITY));
         state = SharedObjects.named(server, NAME + "state", Map.class, new ConcurrentHashMap<>());
+        failed = new FailureFilter((AtomicLongArray) state.computeIfAbsent(FAILED, any -> FailureFilter.newWords()));
+    }
+
+    /** Returns what this server knows of failed messages. Its ports add their own, and the console all others. */
+    public FailureFilter failed() {
+        return failed;
     }
 
     /** Never waits. If the queue is full, the lines of history that the entry stands for count as dropped. */

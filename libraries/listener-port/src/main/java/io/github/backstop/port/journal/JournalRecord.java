@@ -23,10 +23,14 @@ import java.util.regex.Pattern;
  *
  * @param fields names and values in turn
  * @param rows   how many lines of the history it stands for
- * @param bulk   whether it is of a kind that an incident produces by the thousand
+ * @param room   it is dropped if so many entries wait already
  */
-record JournalRecord(List<String> fields, int rows, boolean bulk) {
+record JournalRecord(List<String> fields, int rows, int room) {
 
+    /** For what an incident produces by the thousand. The rest is reserved for port events and operator actions. */
+    private static final int BULK = 10_000;
+    /** Commits must not take the room of failures, which say more. */
+    private static final int COMMITS = BULK / 2;
     private static final int MAX_TEXT = 4000;
     private static final Pattern TRACE_PARENT =
             Pattern.compile("(?!ff)[0-9a-f]{2}-(?!0{32})([0-9a-f]{32})-[0-9a-f]{16}-[0-9a-f]{2}(?:-.*)?");
@@ -50,23 +54,35 @@ record JournalRecord(List<String> fields, int rows, boolean bulk) {
                 "fingerprint", failure.fingerprint().text(), "queue", source.destination(),
                 "subscriptionQueue", source.subscriptionQueue().orElse(""), "bean", bean,
                 "deliveryCount", Integer.toString(failure.deliveryCount()),
-                "exceptionClass", root, "frame", chain.applicationFrame(bean), "trace", trace + traceId), 1, true);
+                "exceptionClass", root, "frame", chain.applicationFrame(bean), "trace", trace + traceId), 1, BULK);
     }
 
-    static JournalRecord of(String port, HistoryEntry entry, List<String> messageIds) {
+    static JournalRecord commit(String port, RepeatedDelivery delivery, Instant at) {
+        PortMessage message = PortMessage.DELIVERY_COMMITTED;
+        return new JournalRecord(List.of("kind", "COMMIT", "at", at.toString(), "port", port, "code", message.id(),
+                "text", cut(message.sentence(port, delivery.messageId())), "messageId", cut(delivery.messageId()),
+                "fingerprint", delivery.fingerprint().text(),
+                "deliveryCount", Integer.toString(delivery.deliveryCount())), 1, COMMITS);
+    }
+
+    /** @param isMove whether an operator has taken the messages off a queue */
+    static JournalRecord of(String port, HistoryEntry entry, List<String> messageIds, boolean isMove) {
         boolean move = entry.id().equals(PortMessage.MESSAGE_MOVED.id());
         String operator = Objects.requireNonNullElse(entry.operator(), "");
         String kind = move ? "MOVE" : operator.isEmpty() ? "EVENT" : "ACTION";
         List<String> fields = new ArrayList<>(List.of("kind", kind, "at", entry.at().toString(), "port", port,
                 "code", entry.id(), "text", cut(entry.text()), "operator", cut(operator),
                 "trace", cut(entry.detail())));
+        if (isMove) {
+            Collections.addAll(fields, "move", "true");
+        }
         messageIds.forEach(id -> Collections.addAll(fields, "messageId", cut(id)));
-        return new JournalRecord(fields, Math.max(1, messageIds.size()), move);
+        return new JournalRecord(fields, Math.max(1, messageIds.size()), move ? BULK : JournalQueue.CAPACITY);
     }
 
     static JournalRecord copy(String oldId, String newId) {
         return new JournalRecord(List.of("kind", "COPY", "at", Instant.now().toString(), "messageId", cut(newId),
-                "oldId", cut(oldId)), 1, false);
+                "oldId", cut(oldId)), 1, JournalQueue.CAPACITY);
     }
 
     private static String cut(String text) {

@@ -1,0 +1,12 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.fleet.journal;
+
+/**
+ * A failed message that a console sees on a backout or dead-letter queue.
+ *
+ * @param failure   its latest
+ * @param messageId the one that it has there
+ * @param place     such as "backout queue ORDERS.BOQ"
+ */
+public record Sighting(JournalEntry failure, String messageId, String place) {
+}
