@@ -1,8 +1,9 @@
 <%-- SPDX-License-Identifier: Apache-2.0 --%>
 @import io.github.backstop.console.check.CheckReport
 @import io.github.backstop.console.check.CheckServlet
-@import io.github.backstop.console.check.FixGroup
+@import io.github.backstop.console.check.ProblemGroup
 @import io.github.backstop.fleet.ports.PortStory
+@import java.util.List
 @param CheckServlet.Page page
 !{CheckReport report = page.report();}
 @template.layout.page(visit = page.visit(), title = "Check", section = "check", content = @`
@@ -18,23 +19,25 @@
   </div>
   <p id="result" class="notice ${report.passed() ? "good" : report.errors() > 0 ? "bad" : "warn"}">
     <b>${report.summary()}</b></p>
-  @for(FixGroup group : page.groups())
+  @for(ProblemGroup group : page.groups())
     !{CheckReport.CheckFinding first = group.first();}
     <section class="card finding">
       <div class="heading">
         <span class="badge ${page.tone(first)}">${page.label(first)}</span>
-        <h2 class="wrap">To do: <bdi>${group.fix()}</bdi></h2>
-        <code class="quiet">${group.rules()}</code>
+        <h2 class="wrap">${first.problem()}</h2>
+        <code class="quiet">${first.rule()}</code>
       </div>
       <div class="padded stack">
-        @if(group.cases().size() > 3)
+        !{List<ProblemGroup.Case> cases = List.copyOf(group.cases().keySet());}
+        !{int shown = cases.size() > 3 ? 1 : cases.size();}
+        @template.part.findings(page, group, cases.subList(0, shown))
+        @if(shown < cases.size())
           <details>
-            <summary>${group.findings().size()} findings</summary>
-            <div class="stack">@template.part.findings(page, group)</div>
+            <summary>${cases.size() - shown} more like this</summary>
+            <div class="stack">@template.part.findings(page, group, cases.subList(shown, cases.size()))</div>
           </details>
-        @else
-          @template.part.findings(page, group)
         @endif
+        @if(group.hasOneFix())@template.part.fix("Fix:", first.steps())@endif
       </div>
     </section>
   @endfor
@@ -50,7 +53,7 @@
       <ul class="steps">
         @for(CheckReport.NotChecked gap : report.notChecked())
           <li><b><bdi>${PortStory.capital(gap.subject())}</bdi>:</b> @template.part.sentence(gap.text()).
-            <span class="quiet">${PortStory.capital(gap.remedy())}.</span></li>
+            @template.part.fix("To do:", gap.steps())</li>
         @endfor
       </ul>
     </section>

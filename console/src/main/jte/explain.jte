@@ -4,6 +4,8 @@
 @import io.github.backstop.console.explain.Explanations
 @import io.github.backstop.console.explain.Stage
 @import io.github.backstop.console.pages.html.Format
+@import io.github.backstop.port.explain.Remedy
+@import io.github.backstop.port.explain.Warning
 @param ExplainServlet.Page page
 @template.layout.page(visit = page.visit(), title = "Explain", section = "explain", content = @`
   <div class="heading">
@@ -20,16 +22,19 @@
           @for(Stage stage : answer.stages())<li><span class="${stage.tone()}">${stage.text()}</span></li>@endfor
         </ol>
         <ol class="steps">@for(String step : answer.steps())<li>@template.part.sentence(step)</li>@endfor</ol>
-        @for(Explanations.Advice warning : answer.warnings())
+        @for(Warning warning : answer.warnings())
           <div class="notice warn stack">
-            <p><b>Warning:</b> ${warning.risk()}. <code class="quiet">${warning.name()}</code></p>
-            @if(!warning.remedies().isEmpty())<p><b>Recommended:</b> ${warning.remedies().get(0)}</p>@endif
+            <p><b>Warning: ${warning.kind().problem()}.</b> <code class="quiet">${warning.kind().name()}</code></p>
+            <p class="sentence">${warning.text()}.</p>
+            @template.part.fix("Fix:", warning.remedies().get(0).steps())
             @if(warning.remedies().size() > 1)
               <details>
-                <summary>Other remedies</summary>
-                <ul class="steps">
-                  @for(String remedy : warning.remedies().stream().skip(1).toList())<li>${remedy}</li>@endfor
-                </ul>
+                <summary>Other fixes</summary>
+                <div class="stack">
+                  @for(Remedy remedy : warning.remedies().stream().skip(1).toList())
+                    @template.part.fix("Or:", remedy.steps())
+                  @endfor
+                </div>
               </details>
             @endif
           </div>

@@ -31,6 +31,19 @@ document.addEventListener("click", async ({ target }) => {
   poll();
 });
 
+// Browsers offer the clipboard only over HTTPS or on localhost. Elsewhere the command is selected instead.
+document.addEventListener("click", async ({ target }) => {
+  if (!target.matches("button[data-copy]")) return;
+  const command = target.previousElementSibling;
+  getSelection().selectAllChildren(command);
+  try {
+    await navigator.clipboard.writeText(command.textContent);
+    toast({ ok: true, message: "The command was copied." });
+  } catch {
+    toast({ ok: false, message: "The browser refused the clipboard. The command is selected, so copy it by hand." });
+  }
+});
+
 document.querySelector("[data-back]")?.addEventListener("click", (event) => {
   if (history.length < 2 || !document.referrer.startsWith(location.origin)) return;
   event.preventDefault();

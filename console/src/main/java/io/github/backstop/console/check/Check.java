@@ -21,6 +21,7 @@ import io.github.backstop.port.check.Finding;
 import io.github.backstop.port.check.NodeId;
 import io.github.backstop.port.check.Rule;
 import io.github.backstop.port.check.ServerFindings;
+import io.github.backstop.port.explain.Remedy;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -124,7 +125,7 @@ public final class Check {
         answers.forEach((port, answer) -> {
             CompositeData[] settings = read(answer, why -> {
                 add(Finding.unchecked("fleet", "whether ports that did not answer have the others' settings",
-                        "compare them with backstop show"), port.server().name());
+                        Remedy.of("compare them with", "backstop show")), port.server().name());
                 return new CompositeData[0];
             });
             ports.computeIfAbsent(port.name(), any -> new LinkedHashMap<>()).put(port.server(), settings);
@@ -145,7 +146,7 @@ public final class Check {
     private void checkChannels(PortAnswers answers) {
         for (CheckedPort port : answers.withUnknownChannel) {
             add(Finding.unchecked("channels", "the connections of ports that did not answer",
-                    "run backstop doctor with their input queues"), port.server().name());
+                    Remedy.of("run", "backstop doctor").and(" ", "with their input queues")), port.server().name());
         }
         for (List<CheckedPort> users : answers.usersOfEachChannel()) {
             CheckedPort first = users.get(0);

@@ -6,6 +6,7 @@ import io.github.backstop.fleet.member.FleetServer;
 import io.github.backstop.fleet.member.Releases;
 import io.github.backstop.port.check.Finding;
 import io.github.backstop.port.check.Finding.Severity;
+import io.github.backstop.port.explain.Remedy;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -45,12 +46,9 @@ public record CheckReport(
             @Schema(description = "The setting or command that mends it.") String remedy,
             @Schema(description = "Whether the request accepts its rule.") boolean accepted,
             @Schema(description = "The exception behind it, or empty. Viewers get no exception's text.")
-            String cause) {
-
-        public CheckFinding(String severity, String rule, String subject, List<String> servers, String text,
-                String remedy, boolean accepted) {
-            this(severity, rule, subject, servers, text, remedy, accepted, "");
-        }
+            String cause,
+            @Schema(description = "A heading, which is the same for all findings of its rule.") String problem,
+            @Schema(description = "The remedy, with each command apart.") List<Remedy.Step> steps) {
 
         String textWithCause() {
             return cause.isEmpty() ? text : text + "; cause: " + cause;
@@ -60,7 +58,8 @@ public record CheckReport(
     public record NotChecked(
             @Schema(description = "What it belongs to.") String subject,
             @Schema(description = "What was not checked.") String text,
-            @Schema(description = "How to make sure of it.") String remedy) { }
+            @Schema(description = "How to make sure of it.") String remedy,
+            @Schema(description = "The remedy, with each command apart.") List<Remedy.Step> steps) { }
 
     /** @param found each finding with the servers on which it holds */
     static CheckReport of(List<String> servers, List<String> ports, Map<Finding, Set<String>> found,
@@ -70,12 +69,13 @@ public record CheckReport(
         List<CheckFinding> findings = sorted.stream().filter(one -> one.severity() != Severity.UNCHECKED)
                 .map(one -> new CheckFinding(one.severity().name(), one.rule(), one.subject(),
                         List.copyOf(found.get(one)), one.text(), one.remedy(), accepted.contains(one.rule()),
-                        one.cause())).toList();
+                        one.cause(), one.problem(), one.fix().steps())).toList();
         long errors = count(findings, Severity.ERROR);
         long warnings = count(findings, Severity.WARNING);
         return new CheckReport(errors + warnings == 0, errors, warnings, servers, ports, findings,
                 sorted.stream().filter(one -> one.severity() == Severity.UNCHECKED)
-                        .map(one -> new NotChecked(one.subject(), one.text(), one.remedy())).toList(),
+                        .map(one -> new NotChecked(one.subject(), one.text(), one.remedy(), one.fix().steps()))
+                        .toList(),
                 present.stream().map(one -> new ServerReleases(one.name(), one.releases().adapter(),
                         one.releases().console(), one.releases().client())).toList());
     }
@@ -102,12 +102,16 @@ public record CheckReport(
             lines.add((finding.accepted() ? "ACCEPTED" : finding.severity()) + " " + finding.rule() + ", "
                     + finding.subject()
                     + (servers.size() > 1 ? " (on " + String.join(", ", finding.servers()) + ")" : ""));
-            lines.addAll(List.of("  " + finding.textWithCause(), "  Fix: " + finding.remedy(), ""));
+            lines.addAll(List.of("  Problem: " + finding.problem(), "  " + finding.textWithCause()));
+            lines.addAll(Remedy.lines("  Fix:", finding.steps()));
+            lines.add("");
         }
         if (!notChecked.isEmpty()) {
             lines.add("Not checked:");
-            notChecked.forEach(gap -> lines.addAll(List.of("  " + gap.subject() + ": " + gap.text(),
-                    "    To do: " + gap.remedy())));
+            for (NotChecked gap : notChecked) {
+                lines.add("  " + gap.subject() + ": " + gap.text());
+                lines.addAll(Remedy.lines("    To do:", gap.steps()));
+            }
             lines.add("");
         }
         lines.add("Releases:");

@@ -23,8 +23,8 @@ public class CheckServlet extends ViewServlet {
 
     public record Page(Visit visit, CheckReport report) {
 
-        public List<FixGroup> groups() {
-            return FixGroup.of(report.findings());
+        public List<ProblemGroup> groups() {
+            return ProblemGroup.of(report.findings());
         }
 
         /** Returns the address of the port's page, or null for any other subject. */

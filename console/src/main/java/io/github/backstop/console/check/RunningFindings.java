@@ -13,6 +13,7 @@ import io.github.backstop.fleet.member.PortCondition;
 import io.github.backstop.fleet.member.ServerPort;
 import io.github.backstop.port.check.Finding;
 import io.github.backstop.port.check.Rule;
+import io.github.backstop.port.explain.Remedy;
 import io.github.backstop.port.status.Condition;
 import io.github.backstop.port.status.PortStatus.Stopper;
 import java.util.ArrayList;
@@ -83,11 +84,11 @@ final class RunningFindings {
                 + "and whether it gives up at some JMSXDeliveryCount", "make sure that a retry may repeat the call, "
                 + "and drop no message for its count, which an outage raises too"));
         found.add(Finding.unchecked("settings", "whether retryFor, which is in seconds, leaves you time for a repair",
-                "read the port's settings with backstop show"));
+                Remedy.of("read the port's settings with", "backstop show")));
         if (wholeFleet) {
             found.addAll(unseenServers(fleet, view));
         } else if (view.servers().size() > 1 || !view.problem().isEmpty()) {
-            found.add(Finding.unchecked(FLEET, "the other servers", "run backstop check --fleet"));
+            found.add(Finding.unchecked(FLEET, "the other servers", Remedy.of("run", "backstop check --fleet")));
         }
         return found;
     }

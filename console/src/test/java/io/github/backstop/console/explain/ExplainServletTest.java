@@ -4,6 +4,8 @@ package io.github.backstop.console.explain;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.backstop.console.testing.Http;
+import io.github.backstop.port.explain.Remedy;
+import io.github.backstop.port.explain.Warning;
 import io.github.backstop.port.management.ExplainedRound;
 import io.github.backstop.port.management.ExplanationMXBean;
 import io.github.backstop.port.management.PoisonExplanation;
@@ -37,7 +39,7 @@ class ExplainServletTest {
 
         String[] getSteps();
 
-        String[] getWarnings();
+        List<Warning> getFindings();
 
         String[] getAssumed();
 
@@ -53,8 +55,8 @@ class ExplainServletTest {
         }
 
         @Override
-        public String[] getWarnings() {
-            return new String[] {"NO_BACKOUT_QUEUE: none; name one"};
+        public List<Warning> getFindings() {
+            return List.of(new Warning(Warning.Kind.NO_BACKOUT_QUEUE, "none; or few", List.of(Remedy.of("name one"))));
         }
 
         @Override
@@ -112,7 +114,7 @@ class ExplainServletTest {
 
         assertThat(get(Map.of("port", "LP: \"1\"", "BOTHRESH", "3", "BOQNAME", " ")))
                 .contains("<li>The message &lt;b&gt; goes</li>", "<li>{BOTHRESH=3}</li>",
-                        "<b>Recommended:</b> name one<", "<p>persistent=true",
+                        ">none; or few.<", "<bdi>name one<", "<p>persistent=true",
                         "value=\"3\"", "value=\"LP: &#34;1&#34;\"", "placeholder=\"7\"");
     }
 
@@ -156,7 +158,7 @@ class ExplainServletTest {
     void recommendsOneRemedyAndUnfoldsWhatWasTyped() throws Exception {
         assertThat(explainWithTheRealRules(Map.of("maximumRetries", "3", "backoutQueueReason", "2030")))
                 .containsSubsequence("as an outage can.",
-                        "Recommended:</b> set profile=production in place of maximumRetries<", "Other remedies",
+                        "Fix:", ">set profile=production in place of maximumRetries<", "Other fixes",
                         "<details open", "value=\"2030\"", "selected>2030");
     }
 }

@@ -16,8 +16,6 @@ import io.github.backstop.console.pages.html.Visit;
 import io.github.backstop.console.testing.Http;
 import io.github.backstop.fleet.journal.Journal;
 import io.github.backstop.fleet.member.TestServer;
-import io.github.backstop.port.check.PortFindings;
-import io.github.backstop.port.explain.Situation;
 import io.github.backstop.port.management.ListenerPortMXBean;
 import io.github.backstop.port.status.PortStatus;
 import io.github.backstop.qmgr.record.Verb;
@@ -33,8 +31,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.regex.Pattern;
-import java.util.stream.IntStream;
 import javax.management.MBeanServerFactory;
 import javax.transaction.xa.XAException;
 import javax.transaction.xa.XAResource;
@@ -68,7 +64,7 @@ class CheckTest extends Incident {
                 tuple("WARNING", "OUTAGE_MOVES_ALL"), tuple("WARNING", "RECONNECTION_ENDS"),
                 tuple("NOTE", "LOOPBACK_WITHOUT_TLS"));
         assertThat(before.text()).contains("all waiting messages are moved to BOQ", "for 300 s stops",
-                "set profile=production", "in place of maximumRetries, with ALTER QLOCAL('ORDERS') BOTHRESH(0)")
+                "set profile=production", "in place of maximumRetries, with\n    ALTER QLOCAL('ORDERS') BOTHRESH(0)")
                 .contains("Failed: 0 errors and 2 warnings for 1 port");
 
         undeploy("ORDERS");
@@ -298,23 +294,6 @@ class CheckTest extends Incident {
 
         assertThat(http.body.toString()).contains("Port &lt;b&gt;orders", "STOPS_AT_FIRST_FAILURE", "Not checked",
                 "Failed: 0 errors").doesNotContain("<b>orders");
-    }
-
-    @Test
-    void thePageHasOneEntryForOneMistakeOnFifteenPorts() throws Exception {
-        List<CheckReport.CheckFinding> findings = IntStream.range(0, 15).boxed()
-                .flatMap(i -> PortFindings.of("port LP" + i, Situation.of(Map.of("queue", "Q" + i, "DEADQ", "DLQ",
-                        "BOTHRESH", String.valueOf(1 + i % 4), "maximumRetries", String.valueOf(i))), true).stream())
-                .map(one -> new CheckReport.CheckFinding(one.severity().name(), one.rule(), one.subject(),
-                        List.of("one"), one.text(), one.remedy(), false)).toList();
-        Http http = Http.get("/check", null).as(Http.OPERATOR);
-
-        Templates.send(http.response(), new View("check", new CheckServlet.Page(Visit.of(http.request()),
-                new CheckReport(false, 0, 0, List.of("one"), List.of(), findings, List.of(), List.of()))));
-
-        String page = http.body.toString().replace("&#39;", "'");
-        assertThat(Pattern.compile(">Warning<").matcher(page).results()).as("no profile, and no BOQNAME").hasSize(2);
-        assertThat(findings).allSatisfy(one -> assertThat(page).contains(one.text(), one.remedy()));
     }
 
     private ListenerPortMXBean productionPort() throws ResourceException {

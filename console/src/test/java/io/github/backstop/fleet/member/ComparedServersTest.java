@@ -11,6 +11,7 @@ import io.github.backstop.console.testing.PortMXBean;
 import io.github.backstop.fleet.journal.SharedPostgres;
 import io.github.backstop.port.check.NodeId;
 import io.github.backstop.port.check.ServerReport;
+import io.github.backstop.port.explain.Remedy;
 import io.github.backstop.ra.check.CheckMXBean;
 import io.github.backstop.ra.check.ReleaseMXBean;
 import java.nio.file.Path;
@@ -77,10 +78,12 @@ class ComparedServersTest {
     @Test
     void aSharedNodeIdIsAnErrorAndDifferentFailureSettingsAreANote() throws Exception {
         register(one, CHECK, CheckMXBean.class, Map.of("AdapterId", "1", "checkPort", new String[0][],
-                "checkServer", new ServerReport(Optional.of(new NodeId("shop", "fix one")), List.of()).toRows(),
+                "checkServer", new ServerReport(Optional.of(new NodeId("shop", Remedy.of("fix one"))), List.of())
+                        .toRows(),
                 "channelUse", new String[0]));
         register(two, CHECK, CheckMXBean.class, Map.of("AdapterId", "2", "checkPort", new String[0][],
-                "checkServer", new ServerReport(Optional.of(new NodeId("shop", "fix two")), List.of()).toRows(),
+                "checkServer", new ServerReport(Optional.of(new NodeId("shop", Remedy.of("fix two"))), List.of())
+                        .toRows(),
                 "channelUse", new String[0]));
         deploy(one, "900", "1");
         deploy(two, "60", "5");

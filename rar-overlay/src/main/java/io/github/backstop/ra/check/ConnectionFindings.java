@@ -6,6 +6,7 @@ import io.github.backstop.connector.ClientCertificate;
 import io.github.backstop.connector.ConnectionConfig;
 import io.github.backstop.port.check.Finding;
 import io.github.backstop.port.check.Rule;
+import io.github.backstop.port.explain.Remedy;
 import io.github.backstop.ra.config.ConnectionSettings;
 import java.time.Instant;
 import java.util.Arrays;
@@ -34,11 +35,12 @@ public final class ConnectionFindings {
         }
         String cipher = properties.getOrDefault("sslCipherSuite", "");
         if (cipher.isBlank()) {
-            return Optional.of(Rule.NO_TLS.of(subject, "a client connection is not encrypted", "set sslCipherSuite"));
+            return Optional.of(Rule.NO_TLS.of(subject, "a client connection is not encrypted, so others on the "
+                    + "network can read and change its messages", "set sslCipherSuite"));
         }
         return !properties.getOrDefault("sslPeerName", "").isBlank() ? Optional.empty() : Optional.of(
-                Rule.ANY_CERTIFICATE.of(subject, cipher + ", but any trusted certificate is accepted",
-                        "set sslPeerName"));
+                Rule.ANY_CERTIFICATE.of(subject, cipher + ", but any trusted certificate is accepted, so another server "
+                        + "can pose as the queue manager", "set sslPeerName"));
     }
 
     /** A connection that stays on this host needs no TLS. */
@@ -85,6 +87,7 @@ public final class ConnectionFindings {
         int[] release = {Integer.parseInt(number.group(1)), Integer.parseInt(number.group(2))};
         return Arrays.compare(release, OLDEST_CLIENT) >= 0 ? Optional.empty() : Optional.of(Rule.OLD_CLIENT.of(subject,
                 "version " + number.group() + " lacks later fixes, and ports are tested with 9.4 and later only",
-                "run backstop install-client with a current client, and deploy the adapter again"));
+                Remedy.of("run", "backstop install-client")
+                        .and(" ", "with a current client, and deploy the adapter again")));
     }
 }

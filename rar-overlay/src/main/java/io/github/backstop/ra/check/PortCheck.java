@@ -13,6 +13,7 @@ import io.github.backstop.port.check.Rule;
 import io.github.backstop.port.config.PortSettings;
 import io.github.backstop.port.event.PortLog;
 import io.github.backstop.port.event.PortMessage;
+import io.github.backstop.port.explain.Remedy;
 import io.github.backstop.port.explain.SituationProperties;
 import io.github.backstop.port.rules.DestinationFacts;
 import io.github.backstop.port.state.StoppedBy;
@@ -55,6 +56,8 @@ public record PortCheck(ListenerPort port, ActivationConfig config, Supplier<Lis
         Function<PortSettings, List<Finding>> ofBeans, Supplier<Optional<ConnectionSettings>> guarded)
         implements CheckMXBean {
 
+    static final Remedy RUN_DOCTOR = Remedy.of("run", "backstop doctor")
+            .and(" ", "with the port's connection and user");
     static final String NAME = "io.github.backstop:type=Check,name=";
     private static final String ADAPTER_ID = UUID.randomUUID().toString();
     /** The ports of this copy of the adapter, by name. */
@@ -201,7 +204,7 @@ public record PortCheck(ListenerPort port, ActivationConfig config, Supplier<Lis
         found.addAll(answer.notes());
         if (!answer.failure().plain().isEmpty()) {
             found.add(Rule.NO_ANSWER.of(subject, "its queues were not checked: " + answer.failure().plain(),
-                    "run backstop doctor with the port's connection and user").because(answer.failure().quote()));
+                    RUN_DOCTOR).because(answer.failure().quote()));
         }
         if (unchecked) {
             found.add(Finding.unchecked(subject, "the queue behind its subscription",
@@ -221,7 +224,8 @@ public record PortCheck(ListenerPort port, ActivationConfig config, Supplier<Lis
         ConnectionFindings.client(MQException.class.getPackage().getImplementationVersion()).ifPresent(found::add);
         found.add(Finding.unchecked("IBM MQ", "authorities, limits on message size, the TLS of connection factories, "
                 + "and whether senders make their messages persistent",
-                "run backstop doctor with the input queues, and the port's --connection and --setting values"));
+                Remedy.of("run", "backstop doctor")
+                        .and(" ", "with the input queues, and the port's --connection and --setting values")));
         return found;
     }
 }

@@ -10,6 +10,7 @@ import io.github.backstop.connector.authority.Grantee;
 import io.github.backstop.connector.authority.Resource;
 import io.github.backstop.port.check.Finding;
 import io.github.backstop.port.check.Rule;
+import io.github.backstop.port.explain.Remedy;
 import io.github.backstop.port.status.SubscriptionQueues;
 import io.github.backstop.ra.mq.MqConnections;
 import io.github.backstop.ra.mq.MqFailure;
@@ -31,7 +32,7 @@ public final class SubscriptionFindings {
         } catch (MQException e) {
             Sentence why = MqFailure.named(e);
             return List.of(Rule.NO_ANSWER.of(subject, "its subscription's queue was not checked: " + why.plain(),
-                    "run backstop doctor with the port's connection and user").because(why.quote()));
+                    PortCheck.RUN_DOCTOR).because(why.quote()));
         }
     }
 
@@ -47,6 +48,6 @@ public final class SubscriptionFindings {
                 : "use every action on its publications, such as Resend";
         Grantee user = Grantee.user(connections.user().isBlank() ? "<MCAUSER of the channel>" : connections.user());
         return List.of(Rule.SUBSCRIPTION_ACCESS.of(subject, "its user lacks " + Authority.list(missing) + " on the "
-                + "subscription's queue, so operators cannot " + lost, user.grant(resource, queue, needed)));
+                + "subscription's queue, so operators cannot " + lost, Remedy.run(user.grant(resource, queue, needed))));
     }
 }

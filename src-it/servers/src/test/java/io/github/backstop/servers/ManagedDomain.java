@@ -64,10 +64,10 @@ abstract class ManagedDomain {
     /** Returns the fixes of a check that fails for these rules and no others. */
     List<String> failTheCheck(String... rules) throws InterruptedException {
         ConsoleAccess.Result result = shop.console(httpPorts.get(0)).attempt("check --fleet");
-        List<MatchResult> findings = Pattern.compile("(?m)^(?:ERROR|WARNING) (\\w+).*\n.*\n  Fix: (.*)")
+        List<MatchResult> findings = Pattern.compile("(?m)^(?:ERROR|WARNING) (\\w+).*\n.*\n.*\n  Fix:((?:\n    .*)*)")
                 .matcher(result.out()).results().toList();
         assertThat(findings).as(result.out()).map(finding -> finding.group(1)).containsOnly(rules);
         assertThat(result.exitCode()).isOne();
-        return findings.stream().map(finding -> finding.group(2)).toList();
+        return findings.stream().map(finding -> finding.group(2).strip().replace("\n    ", "; ")).toList();
     }
 }

@@ -2,6 +2,8 @@
 package io.github.backstop.command;
 
 import io.github.backstop.cli.ExitCode;
+import io.github.backstop.port.explain.Remedy;
+import io.github.backstop.port.explain.Warning;
 import io.github.backstop.port.management.PoisonExplanation;
 import java.io.PrintWriter;
 import java.util.ArrayList;
@@ -48,10 +50,19 @@ final class ExplainCommand implements Callable<Integer> {
             for (int step = 0; step < explanation.getSteps().size(); step++) {
                 out.println((step + 1) + ". " + explanation.getSteps().get(step));
             }
-            explanation.getWarnings().forEach(warning -> out.printf("%nWarning %s%n", warning));
+            explanation.getFindings().forEach(warning -> print(warning, out));
             out.printf("%nAssumed: %s%n", String.join(" ", explanation.getAssumed()));
         }
         return ExitCode.DONE.number();
+    }
+
+    private static void print(Warning warning, PrintWriter out) {
+        out.printf("%nWarning %s: %s%n  %s%n", warning.kind(), warning.kind().problem(), warning.text());
+        String label = "  Fix:";
+        for (Remedy remedy : warning.remedies()) {
+            Remedy.lines(label, remedy.steps()).forEach(out::println);
+            label = "  Or:";
+        }
     }
 
     private Map<String, String> values() {

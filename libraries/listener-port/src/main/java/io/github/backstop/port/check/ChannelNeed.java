@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.port.check;
 
+import io.github.backstop.port.explain.Remedy;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -29,10 +30,11 @@ public record ChannelNeed(Collection<List<ChannelUse>> servers) {
     /** Returns what is too small or unknown; empty if the ports fit. */
     public List<Finding> compare(String subject, ChannelLimits limits) {
         if (!limits.problem().isEmpty()) {
+            String divide = "divide that by SHARECNV, and compare it with MAXINST, MAXINSTC and the queue manager's "
+                    + "MaxChannels";
             return List.of(Finding.unchecked(subject, "its limits were not read, because " + limits.problem() + "; "
-                    + need(instances(1), "connections", 1), "divide that by SHARECNV, and compare it with MAXINST, "
-                    + "MAXINSTC and the queue manager's MaxChannels" + (limits.name().isEmpty() ? ""
-                            : ": DISPLAY " + channel(limits) + " MAXINST MAXINSTC SHARECNV")));
+                    + need(instances(1), "connections", 1), limits.name().isEmpty() ? Remedy.of(divide)
+                            : Remedy.of(divide + ":", "DISPLAY " + channel(limits) + " MAXINST MAXINSTC SHARECNV")));
         }
         long all = instances(limits.shareCnv());
         long most = ofLargestServer(limits.shareCnv());
@@ -40,13 +42,13 @@ public record ChannelNeed(Collection<List<ChannelUse>> servers) {
         String low = (all > limits.maxInst() ? " MAXINST(" + limits.maxInst() + ")" : "")
                 + (most > limits.maxInstC() ? " MAXINSTC(" + limits.maxInstC() + ")" : "");
         if (!low.isEmpty()) {
-            found.add(tooSmall(subject, limits, "the channel has" + low, "run ALTER " + channel(limits)
+            found.add(tooSmall(subject, limits, "the channel has" + low, Remedy.of("run", "ALTER " + channel(limits)
                     + " CHLTYPE(SVRCONN)" + (all > limits.maxInst() ? " MAXINST(" + all + ")" : "")
-                    + (most > limits.maxInstC() ? " MAXINSTC(" + most + ")" : "")));
+                    + (most > limits.maxInstC() ? " MAXINSTC(" + most + ")" : ""))));
         }
         if (limits.maxChannels() != ChannelLimits.UNKNOWN && all > limits.maxChannels()) {
             found.add(tooSmall(subject, limits, "the queue manager allows " + limits.maxChannels() + " channels",
-                    "raise the queue manager's MAXCHL and ACTCHL to " + all));
+                    Remedy.of("raise the queue manager's MAXCHL and ACTCHL to " + all)));
         } else if (limits.maxChannels() == ChannelLimits.UNKNOWN && all > DEFAULT_MAX_CHANNELS) {
             found.add(Finding.unchecked(subject, "MaxChannels, which a client cannot read, is " + DEFAULT_MAX_CHANNELS
                     + " by default, and " + describe(limits), "make sure that MaxChannels and MaxActiveChannels in "
@@ -55,10 +57,10 @@ public record ChannelNeed(Collection<List<ChannelUse>> servers) {
         return List.copyOf(found);
     }
 
-    private Finding tooSmall(String subject, ChannelLimits limits, String limit, String remedy) {
+    private Finding tooSmall(String subject, ChannelLimits limits, String limit, Remedy remedy) {
         return Rule.CHANNEL_TOO_SMALL.of(subject, describe(limits) + ", but " + limit + ", so a move may wait and a "
-                + "port may be unable to connect", remedy + ", or more if connection factories or other programs "
-                + "use it too");
+                + "port may be unable to connect", remedy.and(", ", "or more if connection factories or other "
+                + "programs use it too"));
     }
 
     private String need(long all, String unit, int shareCnv) {

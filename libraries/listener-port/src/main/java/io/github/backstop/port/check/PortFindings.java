@@ -5,6 +5,7 @@ import io.github.backstop.port.check.Finding.Severity;
 import io.github.backstop.port.config.PortSettings;
 import io.github.backstop.port.explain.Ending;
 import io.github.backstop.port.explain.Explanation;
+import io.github.backstop.port.explain.Remedy;
 import io.github.backstop.port.explain.Situation;
 import io.github.backstop.port.explain.SituationProperties;
 import io.github.backstop.port.explain.Warning;
@@ -27,7 +28,7 @@ public final class PortFindings {
     /** Each says what an outage does to a port that counts failures. */
     private static final Set<Kind> OF_COUNTING = EnumSet.of(Kind.THRESHOLD_ZERO, Kind.THRESHOLD_NOT_BELOW_RETRIES,
             Kind.STOPS_AT_FIRST_FAILURE, Kind.OUTAGE_MOVES_ALL, Kind.PARTIAL_OUTAGE_MOVES);
-    public static final String SET_PROFILE = "set profile=production";
+    private static final String SET_PROFILE = "set profile=production";
     private static final String FREE_PROFILE = "remove what keeps the port from using the profile's retryFor";
     private static final Duration LONGEST_ABSENCE = Duration.ofDays(7);
 
@@ -73,8 +74,9 @@ public final class PortFindings {
             default -> Severity.WARNING;
         };
         boolean hasProfile = warning.kind().isMendedByProfile() && !situation.settings().leftOut().isEmpty();
-        return new Finding(severity, warning.kind().name(), subject, warning.text(),
-                hasProfile ? FREE_PROFILE : warning.firstRemedy(situation));
+        // The alternatives lead to further warnings.
+        return new Finding(severity, warning.kind().name(), subject, warning.kind().problem(), warning.text(),
+                hasProfile ? Remedy.of(FREE_PROFILE) : warning.remedies().get(0), "");
     }
 
     /** Takes the settings of the port itself if there is one, since it can know of more obstacles. */
@@ -95,7 +97,8 @@ public final class PortFindings {
                     "restart the application"));
         }
         return saved.changes().isEmpty() ? Optional.empty() : Optional.of(Rule.SETTINGS_PENDING.of(subject,
-                "its next start or reconnection applies " + saved.text(), "run backstop apply, then check again"));
+                "its next start or reconnection applies " + saved.text(),
+                Remedy.of("run", "backstop apply").and(", ", "then check again")));
     }
 
     /** Returns a finding if the port stops for good while its queue manager is away. */

@@ -11,6 +11,7 @@ import io.github.backstop.platform.RecoveryLimit;
 import io.github.backstop.platform.RecoveryPool;
 import io.github.backstop.platform.RecoveryPool.Reference;
 import io.github.backstop.platform.ServerSetup;
+import io.github.backstop.port.explain.Remedy;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,54 +31,62 @@ record ServerCommands(ServerSetup setup) {
     private static final int LONGEST_NODE_ID = 23;
 
     /** Also lifts the recovery's time limit, which would otherwise be the next finding. */
-    String enableRecovery() {
+    Remedy enableRecovery() {
         String assignment = "automatic-recovery=true";
         if (setup.recoveryLimit() != RecoveryLimit.OPTION_MISSING) {
-            return payaraBootSetting(assignment, "");
+            return payaraBootSetting(assignment);
         } else if (setup.micro()) {
-            return "restart it with " + RecoveryLimit.OPTION + " before -jar and " + preBootLine(assignment);
+            return Remedy.of("restart it with", RecoveryLimit.OPTION)
+                    .and(" ", preBootLine("before -jar and", assignment));
         }
-        return payaraSetting(assignment) + "; " + createJvmOption(RecoveryLimit.OPTION) + "; " + restartPayara();
+        return payaraBootSetting(assignment).and("; ", createJvmOption(RecoveryLimit.OPTION))
+                .and("; ", restartPayara());
     }
 
-    String addJvmOption(String option) {
-        return createJvmOption(option) + (setup.member().isPresent() ? "; " + restart()
-                : ", then restart the server; on Payara Micro, put the option before -jar");
+    Remedy addJvmOption(String option) {
+        return setup.member().isPresent() ? createJvmOption(option).and("; ", restart()) : createJvmOption(option)
+                .and(", ", "then restart the server; on Payara Micro, put the option before -jar");
     }
 
-    private String createJvmOption(String option) {
-        return "asadmin create-jvm-options "
+    private Remedy createJvmOption(String option) {
+        return Remedy.run("asadmin create-jvm-options "
                 + setup.member().map(member -> "--target " + word(member.configuration()) + " ").orElse("")
-                + "-- " + option;
+                + "-- " + option);
     }
 
-    private String restartPayara() {
-        return setup.member().isPresent() ? restart() : "asadmin restart-domain";
+    private Remedy restartPayara() {
+        return setup.member().isPresent() ? restart() : Remedy.run("asadmin restart-domain");
     }
 
-    /** Keeps a timeout that is still in force, so that Payara needs no restart. */
-    String setTimeout(long seconds) {
-        long inForce = setup.transactionTimeout().toSeconds();
+    Remedy setTimeout(long seconds) {
         return switch (setup.server()) {
-            case PAYARA -> inForce > 0 ? payaraBootSetting("timeout-in-seconds=" + inForce, "")
-                    : payaraBootSetting("timeout-in-seconds=" + seconds,
-                            setup.member().isPresent() ? "; " + restart() : ", then restart the server");
-            case WILDFLY -> profile() + "/subsystem=transactions:write-attribute(name=default-timeout, value="
-                    + seconds + ")";
-            default -> "<transaction totalTranLifetimeTimeout=\"" + seconds + "s\"/>";
+            case PAYARA -> setPayaraTimeout(seconds);
+            case WILDFLY -> Remedy.run(profile()
+                    + "/subsystem=transactions:write-attribute(name=default-timeout, value=" + seconds + ")");
+            default -> Remedy.run("<transaction totalTranLifetimeTimeout=\"" + seconds + "s\"/>");
         };
     }
 
-    String restart() {
-        if (setup.server() == Product.WILDFLY) {
-            return cli(restartOperation());
+    /** Keeps a timeout that is still in force, so that Payara needs no restart. */
+    private Remedy setPayaraTimeout(long seconds) {
+        long inForce = setup.transactionTimeout().toSeconds();
+        Remedy set = payaraBootSetting("timeout-in-seconds=" + (inForce > 0 ? inForce : seconds));
+        if (inForce > 0 || setup.micro()) {
+            return set;
         }
-        return setup.member().map(member -> "asadmin restart-instance " + word(member.name()))
-                .orElse("restart the server; on Payara Micro, set it in the --prebootcommandfile");
+        return setup.member().isPresent() ? set.and("; ", restart()) : set.and(", ", "then restart the server");
+    }
+
+    Remedy restart() {
+        if (setup.server() == Product.WILDFLY) {
+            return Remedy.run(cli(restartOperation()));
+        }
+        return setup.member().map(member -> Remedy.run("asadmin restart-instance " + word(member.name())))
+                .orElse(Remedy.of("restart the server; on Payara Micro, set it in the --prebootcommandfile"));
     }
 
     /** Names the instance, because Payara refuses a group that has the reference while one instance lacks it. */
-    String putInForce(RecoveryPool pool) {
+    Remedy putInForce(RecoveryPool pool) {
         List<String> commands = new ArrayList<>();
         if (!pool.enabled()) {
             commands.add("set " + word("resources.connector-resource." + pool.resource() + ".enabled=true"));
@@ -91,7 +100,7 @@ record ServerCommands(ServerSetup setup) {
         return setup.micro() ? postBootLines(commands) : asadmin(commands);
     }
 
-    String createRecoveryPool(NeededPool needed) {
+    Remedy createRecoveryPool(NeededPool needed) {
         String pool = poolName(needed.queueManager());
         List<String> commands = new ArrayList<>();
         List<String> variables = new ArrayList<>();
@@ -113,18 +122,20 @@ record ServerCommands(ServerSetup setup) {
         if (!setup.micro()) {
             return asadmin(commands);
         }
-        return (variables.isEmpty() ? "" : "put the port's secrets into " + String.join(" and ", variables) + ", ")
-                + postBootLines(commands);
+        return variables.isEmpty() ? postBootLines(commands)
+                : Remedy.of("put the port's secrets into " + String.join(" and ", variables) + ",")
+                        .and(" ", postBootLines(commands));
     }
 
-    private static String asadmin(List<String> commands) {
-        return "asadmin " + String.join("; asadmin ", commands);
+    private static Remedy asadmin(List<String> commands) {
+        return Remedy.run(commands.stream().map(command -> "asadmin " + command).toArray(String[]::new));
     }
 
     /** Micro's file has no separator but the end of a line, and a reason or a log entry has only one line. */
-    private static String postBootLines(List<String> commands) {
-        return "restart it with more in its --postbootcommandfile, after the adapter's deploy: the line `"
-                + String.join("` and, below it, the line `", commands) + "`";
+    private static Remedy postBootLines(List<String> commands) {
+        Remedy steps = Remedy.of("restart it with more in its --postbootcommandfile, after the adapter's deploy:");
+        return new Remedy(steps.line() + " the line `" + String.join("` and, below it, the line `", commands) + "`",
+                steps.and(" ", Remedy.run(commands.toArray(String[]::new))).steps());
     }
 
     /** Payara acts on colons, equals signs and quotes that have no backslash. */
@@ -137,13 +148,13 @@ record ServerCommands(ServerSetup setup) {
                 .collect(Collectors.joining(":"))) + " ";
     }
 
-    String setRecoveryLogin(ServerSetup.Factory factory) {
+    Remedy setRecoveryLogin(ServerSetup.Factory factory) {
         String at = profile() + factory.address();
-        return "if the queue manager checks passwords, give the server the variables MQ_RECOVERY_USER and "
-                + "MQ_RECOVERY_PASSWORD; then run " + cli(String.join(",",
+        return Remedy.of("if the queue manager checks passwords, give the server the variables MQ_RECOVERY_USER and "
+                + "MQ_RECOVERY_PASSWORD; then run", cli(String.join(",",
                 at + ":write-attribute(name=recovery-username,value=\"${env.MQ_RECOVERY_USER:backstop}\")",
                 at + ":write-attribute(name=recovery-password,value=\"${env.MQ_RECOVERY_PASSWORD:none}\")",
-                at + ":undefine-attribute(name=no-recovery)", restartOperation()));
+                at + ":undefine-attribute(name=no-recovery)", restartOperation())));
     }
 
     private String createReference() {
@@ -151,11 +162,12 @@ record ServerCommands(ServerSetup setup) {
     }
 
     /** Returns how this server gets a node id that no other server has. */
-    String setNodeId(Properties system) {
+    Remedy setNodeId(Properties system) {
         if (setup.server() == Product.PAYARA) {
             String id = digest(system.getProperty("com.sun.aas.hostName")
                     + system.getProperty("com.sun.aas.instanceRoot"));
-            return payaraBootSetting("property.xa-servername=" + id, "; " + restartPayara());
+            Remedy set = payaraBootSetting("property.xa-servername=" + id);
+            return setup.micro() ? set : set.and("; ", restartPayara());
         } else if (setup.member().isEmpty()) {
             return setStandaloneNodeId(system);
         }
@@ -165,21 +177,21 @@ record ServerCommands(ServerSetup setup) {
         if (property.equals(id)) {
             return restart();
         } else if (!property.equals(setup.nodeId())) {
-            return "let node-identifier in " + profile() + "/subsystem=transactions read ${" + NODE_ID + "}, give that "
-                    + "system property another value on each server, and restart them";
+            return Remedy.of("let node-identifier in " + profile() + "/subsystem=transactions read ${" + NODE_ID
+                    + "}, give that system property another value on each server, and restart them");
         }
         // With boot-time=false, it overrides what the server inherits from the command line of domain.sh.
-        return cli("/host=" + member.owner() + "/server-config=" + member.name() + "/system-property=" + NODE_ID
-                + ":add(value=\"" + id + "\",boot-time=false)," + restartOf(member));
+        return Remedy.run(cli("/host=" + member.owner() + "/server-config=" + member.name() + "/system-property="
+                + NODE_ID + ":add(value=\"" + id + "\",boot-time=false)," + restartOf(member)));
     }
 
-    private String setStandaloneNodeId(Properties system) {
+    private Remedy setStandaloneNodeId(Properties system) {
         String id = idOfPlace("", system);
         if (system.getProperty(NODE_ID, "1").equals(setup.nodeId())) {
-            return "restart it, and always start it, with -D" + NODE_ID + "=" + id;
+            return Remedy.of("restart it, and always start it, with", "-D" + NODE_ID + "=" + id);
         }
-        return cli("/subsystem=transactions:write-attribute(name=node-identifier,value=" + id + "),"
-                + restartOperation());
+        return Remedy.run(cli("/subsystem=transactions:write-attribute(name=node-identifier,value=" + id + "),"
+                + restartOperation()));
     }
 
     private String freeNodeId(DomainMember member, Properties system) {
@@ -205,20 +217,14 @@ record ServerCommands(ServerSetup setup) {
         return setup.member().map(member -> "/profile=" + member.configuration()).orElse("");
     }
 
-    /** @param then what follows the command of asadmin, which Payara Micro does not have */
-    private String payaraBootSetting(String assignment, String then) {
-        if (setup.micro()) {
-            return "restart it with " + preBootLine(assignment);
-        }
-        return payaraSetting(assignment) + then;
+    /** Payara Micro has no asadmin. */
+    private Remedy payaraBootSetting(String assignment) {
+        return setup.micro() ? preBootLine("restart it with", assignment)
+                : Remedy.run("asadmin set " + word(transactionService() + assignment));
     }
 
-    private String preBootLine(String assignment) {
-        return "this line in its --prebootcommandfile: set " + transactionService() + assignment;
-    }
-
-    private String payaraSetting(String assignment) {
-        return "asadmin set " + word(transactionService() + assignment);
+    private Remedy preBootLine(String lead, String assignment) {
+        return Remedy.of(lead + " this line in its --prebootcommandfile:", "set " + transactionService() + assignment);
     }
 
     private String transactionService() {

@@ -5,6 +5,7 @@ import io.github.backstop.platform.JdbcPool;
 import io.github.backstop.platform.Product;
 import io.github.backstop.platform.RecoveryLimit;
 import io.github.backstop.platform.ServerSetup;
+import io.github.backstop.port.explain.Remedy;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -55,8 +56,8 @@ public final class ServerFindings {
         found.addAll(DataSourceFindings.of(setup.server(), setup.dataSources()));
         if (setup.server() == Product.PAYARA) {
             found.add(Finding.unchecked("recovery", "whether the recovery pools can connect, and transactions are "
-                    + "logged", "run asadmin ping-connection-pool for each, and leave "
-                    + "disable-distributed-transaction-logging unset"));
+                    + "logged", Remedy.of("run", "asadmin ping-connection-pool")
+                    .and(" ", "for each, and leave disable-distributed-transaction-logging unset")));
         }
         return found;
     }

@@ -68,12 +68,12 @@ public record Explanation(Situation situation, List<Round> rounds, List<Warning>
         }
         return List.of(round.deliveries() == 1 ? "The message is delivered once, and fails."
                 : "The message is delivered " + round.deliveries() + " times, and fails each time: each failure is "
-                + "rolled back and raises its BackoutCount by 1; " + pause(settings));
+                + "rolled back and raises its BackoutCount by 1. " + pause(settings));
     }
 
     private static String pause(PortSettings settings) {
-        return settings.redeliveryDelay().isZero() ? "the next delivery follows at once."
-                : "before the next delivery it waits, " + settings.redeliveryDelay().toMillis()
-                + " ms after the first failure, and others do not.";
+        return settings.redeliveryDelay().isZero() ? "The next delivery follows at once."
+                : "The first retry comes after " + settings.redeliveryDelay().toMillis()
+                + " ms. Other messages are delivered meanwhile.";
     }
 }

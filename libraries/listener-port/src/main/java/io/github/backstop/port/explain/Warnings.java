@@ -3,6 +3,7 @@ package io.github.backstop.port.explain;
 
 import io.github.backstop.common.property.PropertyDefinition;
 import io.github.backstop.common.property.SettingSource;
+import io.github.backstop.formats.ReasonCode;
 import io.github.backstop.port.config.PortProperties;
 import io.github.backstop.port.config.PortSettings;
 import io.github.backstop.port.explain.Warning.Kind;
@@ -51,7 +52,7 @@ final class Warnings {
         if (holds(Risk.WAITS_WITH_PUT_BACKS) && situation.isMqQueue() && situation.threshold() > 1) {
             add(Kind.WAITS_WITH_PUT_BACKS, "because of BOTHRESH " + situation.clientsRule().threshold() + " the port "
                     + "puts waiting messages back at the end of the queue, so they lose their order and their delivery "
-                    + "count, and trigger COA and COD reports again", alter + "BOTHRESH(0)");
+                    + "count, and trigger COA and COD reports again", alter("BOTHRESH(0)"));
         }
         if (holds(Risk.STOPS_BEFORE_RETRY_FOR)) {
             String limits = Risk.failureLimits(settings);
@@ -68,31 +69,32 @@ final class Warnings {
             add(Kind.THRESHOLD_ZERO, (situation.isWrapped() ? "there is no backoutThreshold, so the port does not move "
                     + "the message" : "BOTHRESH is 0, and the port has no threshold, so the message is never moved, "
                     + "even if BOQNAME is set") + (limit.isEmpty() ? "" : "; it stops the port, as an outage can"),
-                    useRetryFor() + "; or " + (situation.isWrapped()
-                    ? "set backoutThreshold and backoutRequeueQueue of the port"
-                    : alter + "BOTHRESH(n), or backoutThreshold of the port, with 0 < n < maximumRetries"));
+                    useRetryFor(situation.isWrapped()
+                            ? Remedy.of("set backoutThreshold and backoutRequeueQueue of the port")
+                            : alter("BOTHRESH(n)").and(", ",
+                                    "or backoutThreshold of the port, with 0 < n < maximumRetries")));
             if (limit.isEmpty() && settings.maxSequentialDeliveryFailures() < 0 && !situation.isWrapped()) {
                 add(Kind.NEVER_STOPS, "with maximumRetries=-1 the message is retried forever",
-                        useRetryFor() + "; or set a threshold, or maximumRetries to 0 or more");
+                        useRetryFor(Remedy.of("set a threshold, or maximumRetries to 0 or more")));
             }
         } else if (limit.isPresent() && least >= limit.getAsLong()) {
             add(Kind.THRESHOLD_NOT_BELOW_RETRIES, "the threshold of " + least + " is not below the "
                     + limit.getAsLong() + " failed deliveries that stop the port, so the port stops first",
-                    useRetryFor() + "; or set maximumRetries above " + least + "; or lower the threshold");
+                    useRetryFor(Remedy.of("set maximumRetries above " + least), Remedy.of("lower the threshold")));
         }
         boolean byItsOwnLimit = limit.isPresent() && limit.getAsLong() == 1;
         if (byItsOwnLimit || settings.maxSequentialDeliveryFailures() == 0) {
-            add(Kind.STOPS_AT_FIRST_FAILURE, "the first failure of any message stops the port", useRetryFor() + "; or "
-                    + (byItsOwnLimit ? "set maximumRetries to 2 or more, above the threshold"
-                    : "set maxSequentialDeliveryFailures to 1 or more, or -1"));
+            add(Kind.STOPS_AT_FIRST_FAILURE, "the first failure of any message stops the port", useRetryFor(
+                    Remedy.of(byItsOwnLimit ? "set maximumRetries to 2 or more, above the threshold"
+                            : "set maxSequentialDeliveryFailures to 1 or more, or -1")));
         }
         if (situation.choice().isBackstop() && client.threshold() > 0 && !situation.hasOwnConsumer()) {
             if (rule.threshold() == 0 || client.threshold() < rule.threshold()) {
                 add(Kind.BOTHRESH_COMES_FIRST, "IBM's client moves at BOTHRESH " + client.threshold() + " to "
-                        + named(client.backoutQueue()) + ", before the port would", alter + "BOTHRESH(0)");
+                        + named(client.backoutQueue()) + ", before the port would", alter("BOTHRESH(0)"));
             } else if (!client.backoutQueue().equals(rule.backoutQueue())) {
                 add(Kind.TWO_MOVERS, "IBM's client moves to " + named(client.backoutQueue()) + ", the port to "
-                        + named(rule.backoutQueue()) + ", whichever gets the message first", alter + "BOTHRESH(0)");
+                        + named(rule.backoutQueue()) + ", whichever gets the message first", alter("BOTHRESH(0)"));
             }
         }
     }
@@ -101,13 +103,14 @@ final class Warnings {
         Places places = situation.places(rule);
         if (places.backoutQueue().isEmpty()) {
             add(Kind.NO_BACKOUT_QUEUE, "there is no backout queue, " + withoutBackoutQueue(),
-                    situation.isWrapped() ? "set backoutRequeueQueue" : alter + "BOQNAME('...')");
+                    situation.isWrapped() ? Remedy.of("set backoutRequeueQueue") : alter("BOQNAME('...')"));
         }
         if (places.deadLetterQueue().isEmpty()) {
             boolean keepsAll = situation.isNonAsf() || situation.mode().keepsUnmovableMessages();
             add(Kind.NO_DEAD_LETTER_QUEUE, "there is no dead-letter queue: a message that no backout queue accepts "
                     + "stops the port" + (keepsAll ? "" : ", or is lost if it is not persistent"),
-                    situation.isWrapped() ? "set deadLetterQueue" : "ALTER QMGR DEADQ('SYSTEM.DEAD.LETTER.QUEUE')");
+                    situation.isWrapped() ? Remedy.of("set deadLetterQueue")
+                            : Remedy.run("ALTER QMGR DEADQ('SYSTEM.DEAD.LETTER.QUEUE')"));
         }
         if (places.backoutQueue().equals(situation.queue()) || places.deadLetterQueue().equals(situation.queue())) {
             add(Kind.BACKOUT_QUEUE_IS_INPUT, "the backout or dead-letter queue is also the input queue, so the message "
@@ -146,8 +149,9 @@ final class Warnings {
 
     private void refuses(String kind, String name, int reason) {
         if (!name.isEmpty() && reason != 0) {
-            add(Kind.PLACE_REFUSES, kind + " " + name + " refuses puts with reason " + reason, "check that it exists, "
-                    + "has room and allows the port's user to put");
+            add(Kind.PLACE_REFUSES, kind + " " + name + " refuses puts with reason " + ReasonCode.nameOf(reason) + " ("
+                    + reason + "), so no failing message can be moved there", "check that " + name + " exists, has "
+                    + "room and allows the port's user to put");
         }
     }
 
@@ -164,7 +168,7 @@ final class Warnings {
         if (mark >= 0 && longest > mark && !situation.isNonAsf() && !situation.isWrapped()) {
             add(Kind.MARKINT_TOO_SHORT, "the bean may work " + longest + " ms on a message, and after MARKINT of "
                     + mark + " ms another consumer may try to get it",
-                    "ALTER QMGR MARKINT(" + longest + ") or more");
+                    Remedy.run("ALTER QMGR MARKINT(" + longest + ")").and(" ", "or more"));
         }
         boolean transacted = situation.get(SituationProperties.TRANSACTED);
         if (settings.maximumMessages() > 1 && situation.isNonAsf() && !transacted) {
@@ -182,9 +186,10 @@ final class Warnings {
         int threshold = situation.threshold();
         if (holds(Risk.OUTAGE_MOVES_ALL)) {
             add(Kind.OUTAGE_MOVES_ALL, "if every delivery fails, as when a database is down, "
-                    + movesInOutage("all waiting messages", "the port keeps running"), useRetryFor()
-                    + "; or set outageDetection=true to pause the port in an outage; or maxSequentialDeliveryFailures "
-                    + "above " + threshold + " to stop it, and halfOpenAfter to restart it automatically");
+                    + movesInOutage("all waiting messages", "the port keeps running"), useRetryFor(
+                    Remedy.of("set outageDetection=true to pause the port in an outage"),
+                    Remedy.of("set maxSequentialDeliveryFailures above " + threshold + " to stop it, and "
+                            + "halfOpenAfter to restart it automatically")));
         }
         if (holds(Risk.PUT_BACKS_REORDER)) {
             add(Kind.PUT_BACKS_REORDER, "with outageDetection and a threshold, failed messages are put back at the end "
@@ -196,25 +201,29 @@ final class Warnings {
         }
     }
 
-    static String useProfile(Situation situation) {
-        return new Warnings(situation).useProfile();
-    }
-
     /** The remedy that leads to no further warning. */
-    private String useProfile() {
+    private Remedy useProfile() {
         String replaced = Stream.of(PortProperties.BACKOUT_THRESHOLD, PortProperties.MAXIMUM_RETRIES,
                         PortProperties.MAX_SEQUENTIAL_DELIVERY_FAILURES, PortProperties.RETRY_FOR)
                 .filter(property -> settings.source(property) == SettingSource.ACTIVATION_SPEC
                         && situation.get(property) >= 0)
                 .map(PropertyDefinition::name).collect(Collectors.joining(" and "));
-        return "set profile=production" + (replaced.isEmpty() ? "" : " in place of " + replaced)
-                + (situation.isTopic() ? ", with BOTHRESH(0) on the subscription's queue"
-                        : situation.clientsRule().threshold() == 0 ? "" : ", with " + alter + "BOTHRESH(0)");
+        String profile = "set profile=production" + (replaced.isEmpty() ? "" : " in place of " + replaced);
+        if (situation.isTopic()) {
+            return Remedy.of(profile + ", with BOTHRESH(0) on the subscription's queue");
+        }
+        return situation.clientsRule().threshold() == 0 ? Remedy.of(profile)
+                : Remedy.of(profile + ", with", alter + "BOTHRESH(0)");
     }
 
-    private String useRetryFor() {
-        return useProfile()
-                + "; or do the same with retryFor, the seconds for which a message may fail, instead of the profile";
+    private List<Remedy> useRetryFor(Remedy... others) {
+        Remedy same = Remedy.of("do the same with retryFor, the seconds for which a message may fail, instead of the "
+                + "profile");
+        return Stream.concat(Stream.of(useProfile(), same), Stream.of(others)).toList();
+    }
+
+    private Remedy alter(String attribute) {
+        return Remedy.run(alter + attribute);
     }
 
     private boolean holds(Risk risk) {
@@ -222,7 +231,15 @@ final class Warnings {
     }
 
     private void add(Kind kind, String text, String remedy) {
-        found.add(new Warning(kind, text, remedy));
+        add(kind, text, Remedy.of(remedy));
+    }
+
+    private void add(Kind kind, String text, Remedy remedy) {
+        add(kind, text, List.of(remedy));
+    }
+
+    private void add(Kind kind, String text, List<Remedy> remedies) {
+        found.add(new Warning(kind, text, remedies));
     }
 
     private String named(String queue) {

@@ -129,12 +129,12 @@ class ServerFindingsTest {
         ServerCommands commands = new ServerCommands(wildFly("1", Optional.empty()));
         Properties system = new Properties();
         system.setProperty("jboss.server.data.dir", "/srv/one");
-        String first = commands.setNodeId(system);
+        String first = commands.setNodeId(system).line();
         system.setProperty("jboss.server.data.dir", "/srv/two");
 
-        assertThat(commands.setNodeId(system)).matches(".* -Djboss.tx.node.id=[-0-9a-f]{23}").isNotEqualTo(first);
+        assertThat(commands.setNodeId(system).line()).matches(".* -Djboss.tx.node.id=[-0-9a-f]{23}").isNotEqualTo(first);
         system.setProperty("jboss.tx.node.id", "ignored");
-        assertThat(commands.setNodeId(system)).contains(":write-attribute(name=node-identifier,value=");
+        assertThat(commands.setNodeId(system).line()).contains(":write-attribute(name=node-identifier,value=");
     }
 
     @Test
@@ -195,7 +195,7 @@ class ServerFindingsTest {
         system.setProperty("jboss.tx.node.id", present);
         ServerSetup setup = wildFly(present, Optional.of(new DomainMember(server, "shop", "primary")));
 
-        assertThat(new ServerCommands(setup).setNodeId(system)).doesNotContain("/profile=").containsPattern(
+        assertThat(new ServerCommands(setup).setNodeId(system).line()).doesNotContain("/profile=").containsPattern(
                 "/host=primary/server-config=" + server + "/system-property=jboss.tx.node.id:add.value=\"" + proposed);
     }
 
@@ -203,7 +203,7 @@ class ServerFindingsTest {
     void theFixesForAManagedServerNameItsProfile() {
         ServerSetup setup = wildFly("fixed", Optional.of(new DomainMember("one", "shop", "primary")));
 
-        assertThat(new ServerCommands(setup).setNodeId(new Properties()))
+        assertThat(new ServerCommands(setup).setNodeId(new Properties()).line())
                 .contains("node-identifier in /profile=shop/subsystem=transactions");
         assertThat(ServerFindings.of(setup).get(0).remedy()).contains("/profile=shop/subsystem=resource-adapters");
     }

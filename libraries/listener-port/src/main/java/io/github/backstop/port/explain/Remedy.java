@@ -1,0 +1,83 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.port.explain;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * One way to mend a problem.
+ *
+ * @param line  all of it, for a log or a stop's reason. Stored alerts have a code of its start, so keep that wording.
+ * @param steps the same, with each command apart
+ */
+public record Remedy(String line, List<Step> steps) {
+
+    /**
+     * @param text    what to do, or the words that lead to the command; may be empty
+     * @param command to be copied as it is; may be empty
+     */
+    public record Step(String text, String command) { }
+
+    public Remedy {
+        steps = List.copyOf(steps);
+    }
+
+    public static Remedy of(String text) {
+        return of(text, "");
+    }
+
+    public static Remedy of(String text, String command) {
+        return new Remedy((text + " " + command).strip(), List.of(new Step(text, command)));
+    }
+
+    public static Remedy run(String... commands) {
+        return new Remedy(String.join("; ", commands), Stream.of(commands).map(one -> new Step("", one)).toList());
+    }
+
+    /** @param joint what stands between the two in one line */
+    public Remedy and(String joint, Remedy next) {
+        return new Remedy(line + joint + next.line, Stream.concat(steps.stream(), next.steps.stream()).toList());
+    }
+
+    public Remedy and(String joint, String text) {
+        return and(joint, of(text));
+    }
+
+    /** Returns alternatives in one line. */
+    public static String either(List<Remedy> remedies) {
+        return remedies.stream().map(Remedy::line).collect(Collectors.joining("; or "));
+    }
+
+    /** Returns steps for a terminal, where a command has a line of its own. */
+    public static List<String> lines(String label, List<Step> steps) {
+        String indent = label.substring(0, label.length() - label.stripLeading().length());
+        List<String> lines = new ArrayList<>();
+        for (Step step : steps) {
+            if (lines.isEmpty()) {
+                lines.add((label + " " + step.text()).stripTrailing());
+            } else if (!step.text().isEmpty()) {
+                lines.add(indent + step.text());
+            }
+            if (!step.command().isEmpty()) {
+                lines.add(indent + "  " + step.command());
+            }
+        }
+        return lines;
+    }
+
+    /** The adapter and the console share no class, so it crosses JMX as strings. */
+    public List<String> toRow() {
+        return Stream.concat(Stream.of(line), steps.stream().flatMap(step -> Stream.of(step.text(), step.command())))
+                .toList();
+    }
+
+    public static Remedy ofRow(List<String> row) {
+        List<Step> steps = new ArrayList<>();
+        for (int i = 1; i < row.size(); i += 2) {
+            steps.add(new Step(row.get(i), row.get(i + 1)));
+        }
+        return new Remedy(row.get(0), steps);
+    }
+}
