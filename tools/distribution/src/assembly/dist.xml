@@ -126,6 +126,7 @@
         <!-- the queue manager's jar contains these -->
         <exclude>io.netty:*</exclude>
         <exclude>org.apache.artemis:*</exclude>
+        <exclude>org.jctools:*</exclude>
         <!-- the platform's jar has the newer version -->
         <exclude>jakarta.jms:jakarta.jms-api</exclude>
       </excludes>

@@ -98,6 +98,8 @@ operator_password=$(setting OPERATOR_PASSWORD)
 adapter=$PWD/deploy/backstop.rar
 if grep -qF backstop-javax.rar "$output/liberty-server.xml"; then
   adapter=$PWD/deploy/javax/backstop-javax.rar
+  [ -f "$adapter" ] ||
+    fail "the output needs the javax edition; unpack backstop-*-extras.zip where you unpacked the main zip"
 fi
 console=${adapter%.rar}-no-rar.ear
 

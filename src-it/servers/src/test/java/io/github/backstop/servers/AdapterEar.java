@@ -62,7 +62,11 @@ record AdapterEar(Installation shop, String name, String properties) {
     }
 
     private void write(Archive bean) throws IOException {
-        Path draft = Files.copy(shop.file("deploy/backstop.ear"), shop.file("draft.zip"));
+        Path shipped = shop.file("deploy/backstop.ear");
+        if (!Files.exists(shipped)) {
+            Distribution.addExtras(shop.site());
+        }
+        Path draft = Files.copy(shipped, shop.file("draft.zip"));
         try (FileSystem ear = FileSystems.newFileSystem(draft)) {
             bean.write(ear.getPath("clerk.jar"));
             Path descriptor = ear.getPath("META-INF/application.xml");

@@ -14,10 +14,16 @@ final class Distribution {
 
     private Distribution() { }
 
-    /** Unpacks it below the directory, on a path with a space. */
+    /** Unpacks the main zip below the directory, on a path with a space. */
     static Site unpack(Path directory, int mqPort) {
         new Command(directory, "unzip", "unzip", "-q", "-d", "my downloads", ZIP).run();
         return new Site(directory.resolve("my downloads").resolve(NAME), mqPort, List.of());
+    }
+
+    /** Adds the second zip to an unpacked main zip. */
+    static void addExtras(Site unpacked) {
+        new Command(unpacked.directory().getParent(), "unzip", "unzip", "-q", ZIP.resolveSibling(NAME + "-extras.zip"))
+                .run();
     }
 
     /** Returns one of its files, with the port of this test's queue manager. */

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Unpacks the distribution outside the checkout, and runs the guide's first port on each server. */
+/** Unpacks the main zip outside the checkout, and runs the guide's first port on each server. */
 @Tag("servers")
 class DistributionIT {
     private static final String PASSWORD = UUID.randomUUID().toString();
@@ -220,8 +220,11 @@ class DistributionIT {
     }
 
     @Test
-    void theJavaxOverlayToolAddsPortsToAJavaxAdapter() {
+    void theJavaxOverlayToolAddsPortsToAJavaxAdapter() throws IOException {
         Path provider = Path.of(System.getProperty("servers.target"), "archives/providers/activemq-javax.rar");
+        assertThat(run("! bin/backstop overlay '" + provider + "' deploy/backstop.rar out.rar")).contains("extras.zip");
+
+        Distribution.addExtras(site);
         Command overlay = new Command(site.directory(), "overlay", Path.of(System.getProperty("java.home"), "bin/java"),
                 "-jar", "lib/javax/backstop-javax-overlay.jar", provider, "deploy/javax/backstop-javax.rar", "out.rar");
         overlay.run();
@@ -230,7 +233,11 @@ class DistributionIT {
     }
 
     private Path setup(Edition edition, String name) throws IOException {
-        return setup(edition == Edition.JAVAX ? "javax/" + name : name);
+        if (edition == Edition.JAKARTA) {
+            return setup(name);
+        }
+        Distribution.addExtras(site);
+        return setup("javax/" + name);
     }
 
     private Path setup(String name) throws IOException {

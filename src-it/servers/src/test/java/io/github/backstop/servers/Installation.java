@@ -45,6 +45,10 @@ final class Installation implements AutoCloseable {
         Path run = Site.prepare(name, "", 0, List.of()).directory();
         int mqPort = FreePorts.one();
         current = Distribution.unpack(run, mqPort);
+        if (!zip.equals(Distribution.ZIP)) {
+            // The last release had them in its only zip, so the upgrade asks for them.
+            Distribution.addExtras(current);
+        }
         new Command(run, "unzip", "unzip", "-q", zip).run();
         site = new Site(run.resolve(zip.getFileName().toString().replace("-dist.zip", "")), mqPort, List.of());
         site.write("AS_ADMIN_USERPASSWORD=" + PASSWORD, "operator.password");

@@ -4,6 +4,7 @@ package io.github.backstop.command;
 import com.ibm.mq.MQException;
 import io.github.backstop.cli.CommandTree;
 import io.github.backstop.command.client.Client;
+import io.github.backstop.command.client.Extras;
 import io.github.backstop.command.client.InstallClientCommand;
 import io.github.backstop.command.doctor.DoctorCommand;
 import io.github.backstop.dlq.ClientLocale;
@@ -12,10 +13,12 @@ import io.github.backstop.migration.MigrateCommand;
 import io.github.backstop.qmgr.QueueManagerCommand;
 import io.github.backstop.ra.builder.OverlayCommand;
 import java.io.PrintStream;
+import java.util.Set;
 
 /** The {@code backstop} command. */
 public final class Backstop {
     private static final boolean HAS_CLIENT = Client.JAKARTA.isOnClassPath();
+    private static final Set<String> CLIENT_COMMANDS = Set.of("put", "doctor", "dlq");
     private static final String CLIENT_LOG = "com.ibm.msg.client.commonservices.log.";
     private static final String CLIENT_CONFIGURATION = "com.ibm.msg.client.config.location";
 
@@ -40,6 +43,9 @@ public final class Backstop {
     }
 
     static int run(PrintStream out, PrintStream err, String... arguments) {
+        if (arguments.length > 0 && CLIENT_COMMANDS.contains(arguments[0])) {
+            Extras.missingBouncyCastle().ifPresent(err::println);
+        }
         return new CommandTree()
                 .add(HAS_CLIENT ? new PutCommand() : MissingClientCommand.named("put")).add(new ExplainCommand())
                 .add(HAS_CLIENT ? new DoctorCommand() : MissingClientCommand.named("doctor"))

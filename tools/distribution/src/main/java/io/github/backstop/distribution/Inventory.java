@@ -23,7 +23,7 @@ import org.apache.commons.compress.archivers.zip.ZipFile;
 import org.apache.commons.compress.utils.SeekableInMemoryByteChannel;
 
 /**
- * Finds the libraries in a directory, at any depth of archives. It reads the files because Maven's dependency graph
+ * Finds the libraries in files, at any depth of archives. It reads the files because Maven's dependency graph
  * lacks what is shaded, copied or added to the javax edition.
  */
 final class Inventory {
@@ -44,9 +44,9 @@ final class Inventory {
     }
 
     /** @throws IOException also for a library that is not allowed, or does not show its version */
-    static List<Part> of(Path home, List<Terms> allowed, String ownVersion) throws IOException {
+    static List<Part> of(Map<String, Path> files, List<Terms> allowed, String ownVersion) throws IOException {
         Inventory inventory = new Inventory(allowed, ownVersion);
-        for (Map.Entry<String, Path> file : Packager.files(home).entrySet()) {
+        for (Map.Entry<String, Path> file : files.entrySet()) {
             if (isArchive(file.getKey())) {
                 inventory.scan(file.getKey(), Files.readAllBytes(file.getValue()));
             }

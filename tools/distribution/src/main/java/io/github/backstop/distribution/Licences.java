@@ -16,7 +16,7 @@ final class Licences {
 
             Backstop is under the Apache License 2.0. These libraries come with it, each under its own licence.
             `licenses` has the text of each licence that has an SPDX name, and each library's own notices.
-            `sbom.cdx.json` says which archives contain a library. The sources are at the projects' addresses.
+            `%s` says which archives contain a library. The sources are at the projects' addresses.
 
             | Library | Version | Licence | Project |
             |---|---|---|---|
@@ -27,9 +27,9 @@ final class Licences {
     private Licences() { }
 
     /** Returns the files by their names in the distribution. */
-    static Map<String, byte[]> files(List<Part> parts) throws IOException {
+    static Map<String, byte[]> files(List<Part> parts, String listName, String sbomName) throws IOException {
         Map<String, byte[]> files = new TreeMap<>();
-        StringBuilder list = new StringBuilder(HEADING);
+        StringBuilder list = new StringBuilder(HEADING.formatted(sbomName));
         for (Part part : parts) {
             Terms terms = part.terms();
             String directory = "licenses/" + part.artifact() + "-" + part.version() + "/";
@@ -47,7 +47,7 @@ final class Licences {
                 files.put("licenses/" + id + ".txt", text(id));
             }
         }
-        files.put("THIRD-PARTY.md", list.toString().getBytes(StandardCharsets.UTF_8));
+        files.put(listName, list.toString().getBytes(StandardCharsets.UTF_8));
         return files;
     }
 

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import org.apache.commons.compress.archivers.zip.UnixStat;
@@ -22,19 +23,26 @@ import org.apache.commons.compress.archivers.zip.ZipArchiveEntry;
 import org.apache.commons.compress.archivers.zip.ZipArchiveOutputStream;
 import org.cyclonedx.exception.GeneratorException;
 
-/** Zips the assembled directory twice, with and without IBM's client, each time with an inventory of what is in it. */
+/**
+ * Zips the assembled directory: as a main zip and its extras, and as one zip without IBM's client. Each has an
+ * inventory of what is in it.
+ */
 public record Packager(Path home, String version, Instant time) {
+    /** What few users need: the javax edition, the EAR that contains the adapter, and Bouncy Castle. */
+    private static final Pattern EXTRAS = Pattern.compile(
+            "(deploy|lib|setup)/javax/.*|deploy/backstop\\.ear|lib/bc(prov|pkix|util)-.*");
     private static final int EXECUTABLE = 0755;
     private static final int READABLE = 0644;
     private static final int OWNER_ONLY = 0600;
 
-    /** @param args the assembled directory, which is changed; the version; the time of all entries; the two zips */
+    /** @param args the assembled directory, which is changed; the version; the time of all entries; the three zips */
     public static void main(String[] args) throws IOException, GeneratorException {
         Packager packager = new Packager(Path.of(args[0]), args[1], Instant.parse(args[2]));
         ManualLinks.unlinkMissing(packager.home());
-        packager.zip("backstop", Path.of(args[3]));
+        packager.zipInTwo(Path.of(args[3]), Path.of(args[4]));
         new Distribution(packager.home()).removeClients();
-        packager.zip("backstop-no-client", Path.of(args[4]));
+        SortedMap<String, Path> files = files(packager.home());
+        packager.zip(Path.of(args[5]), packager.inventory("backstop-no-client", "", files), files);
     }
 
     static SortedMap<String, Path> files(Path directory) throws IOException {
@@ -46,14 +54,34 @@ public record Packager(Path home, String version, Instant time) {
         return files;
     }
 
-    private void zip(String product, Path target) throws IOException, GeneratorException {
-        List<Part> parts = Inventory.of(home, Terms.read(), version);
+    private void zipInTwo(Path mainZip, Path extrasZip) throws IOException, GeneratorException {
+        SortedMap<String, Path> main = new TreeMap<>();
+        SortedMap<String, Path> extras = new TreeMap<>();
+        files(home).forEach((name, file) -> (EXTRAS.matcher(name).matches() ? extras : main).put(name, file));
+        Map<String, byte[]> ofMain = inventory("backstop", "", main);
+        Map<String, byte[]> ofExtras = inventory("backstop-extras", "-extras", extras);
+        // or unzip would ask whether to replace the licences that both need
+        ofExtras.keySet().removeAll(ofMain.keySet());
+        zip(mainZip, ofMain, main);
+        zip(extrasZip, ofExtras, extras);
+    }
+
+    /** Returns the files that describe the given ones. The suffix goes into the names of the two lists. */
+    private Map<String, byte[]> inventory(String product, String suffix, Map<String, Path> files)
+            throws IOException, GeneratorException {
+        List<Part> parts = Inventory.of(files, Terms.read(), version);
+        String sbom = "sbom" + suffix + ".cdx.json";
+        Map<String, byte[]> inventory = Licences.files(parts, "THIRD-PARTY" + suffix + ".md", sbom);
+        inventory.put(sbom, Sbom.json(product, version, time, parts).getBytes(StandardCharsets.UTF_8));
+        return inventory;
+    }
+
+    private void zip(Path target, Map<String, byte[]> inventory, Map<String, Path> files) throws IOException {
         try (ZipArchiveOutputStream zip = new ZipArchiveOutputStream(target)) {
-            add(zip, "sbom.cdx.json", Sbom.json(product, version, time, parts).getBytes(StandardCharsets.UTF_8));
-            for (Map.Entry<String, byte[]> file : Licences.files(parts).entrySet()) {
+            for (Map.Entry<String, byte[]> file : inventory.entrySet()) {
                 add(zip, file.getKey(), file.getValue());
             }
-            for (Map.Entry<String, Path> file : files(home).entrySet()) {
+            for (Map.Entry<String, Path> file : files.entrySet()) {
                 add(zip, file.getKey(), Files.readAllBytes(file.getValue()));
             }
         }

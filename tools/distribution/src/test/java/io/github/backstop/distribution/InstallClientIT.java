@@ -39,7 +39,7 @@ class InstallClientIT {
 
     @BeforeEach
     void unpack() throws IOException {
-        full = Unpacked.of("zip", directory.resolve("full"));
+        full = Unpacked.withExtras(directory.resolve("full"));
         jakarta = full.extract("deploy/backstop.rar", JAKARTA, directory);
         javax = full.extract("deploy/javax/backstop-javax.rar", JAVAX, directory);
     }
@@ -90,6 +90,20 @@ class InstallClientIT {
                 .satisfies(part -> assertThat(part.places()).hasSize(4).allMatch(place -> place.contains("99.0.0.5")));
         assertThat(parts).extracting(Part::artifact).contains(JAVAX);
         assertThat(timeOfRar(ear)).as("Liberty's cache goes by it").isNotEqualTo(built);
+    }
+
+    @Test
+    void theMainZipAloneTakesAnUpdateAndNamesTheExtrasForTheRest() throws Exception {
+        Unpacked main = Unpacked.of("zip", directory.resolve("main"));
+
+        assertThat(main.backstop("install-client", jakarta, javax).output()).contains("extras.zip");
+        assertThat(main.backstop("install-client", jakarta, "--into", "deploy/backstop.ear").output())
+                .contains("extras.zip");
+        assertThat(main.backstop("install-client", jakarta, "--into", "shop.ear").output()).doesNotContain("extras");
+        JSONObject result = new JSONObject(main.backstop("install-client", update(), "--json").output());
+
+        assertThat(result.getJSONArray("changed").length()).isEqualTo(3);
+        assertThat(result.getJSONArray("unchanged")).isEmpty();
     }
 
     private static LocalDateTime timeOfRar(Path ear) throws IOException {

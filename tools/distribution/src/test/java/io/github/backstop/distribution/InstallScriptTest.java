@@ -149,6 +149,19 @@ class InstallScriptTest {
     }
 
     @Test
+    void anOutputForJavaxNamesTheExtrasUntilTheyAreThere() throws Exception {
+        addLiberty();
+        domain.append("out/liberty-server.xml", "<!-- backstop-javax.rar -->\n");
+
+        assertThat(install("liberty wlp/usr/servers/shop", 1)).contains("extras.zip");
+        assertThat(domain.home().resolve("wlp/usr")).doesNotExist();
+
+        domain.append("deploy/javax/backstop-javax.rar", "");
+        domain.append("deploy/javax/backstop-javax-no-rar.ear", "");
+        install("liberty wlp/usr/servers/shop", 0);
+    }
+
+    @Test
     void theAdviceNamesTheUsersOwnSecrets() throws Exception {
         addLiberty();
 

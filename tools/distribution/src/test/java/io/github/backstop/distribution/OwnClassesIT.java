@@ -28,7 +28,8 @@ class OwnClassesIT {
     /** Returns the text of each class file by its class's name, at any depth of archives. */
     private static Map<String, String> classes(String file, String entries) throws IOException {
         String name = "backstop-" + Unpacked.VERSION + "/" + file.replace("VERSION", Unpacked.VERSION);
-        try (ZipFile zip = new ZipFile(System.getProperty("zip"))) {
+        boolean isExtra = file.contains("/javax/") || file.equals("deploy/backstop.ear");
+        try (ZipFile zip = new ZipFile(System.getProperty(isExtra ? "zip.extras" : "zip"))) {
             return classes(zip.getInputStream(zip.getEntry(name)), entries);
         }
     }

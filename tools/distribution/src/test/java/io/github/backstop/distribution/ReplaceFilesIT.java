@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.apache.commons.io.FileUtils;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -31,11 +32,13 @@ class ReplaceFilesIT {
             "maven/io/github/backstop/backstop-bom/0.1.0/backstop-bom-0.1.0.pom");
 
     private static Unpacked release;
+    private static Unpacked withoutExtras;
     private Unpacked installed;
 
     @BeforeAll
     static void unpack(@TempDir Path directory) throws IOException {
-        release = Unpacked.of("zip.no-client", directory);
+        release = Unpacked.withExtras(directory.resolve("both"));
+        withoutExtras = Unpacked.of("zip", directory.resolve("main"));
     }
 
     @BeforeEach
@@ -66,6 +69,28 @@ class ReplaceFilesIT {
         assertThat(replaceTheFiles(release.home().toString())).isEqualTo(new Unpacked.Result(0, ""));
 
         assertThat(installed.checksums()).containsExactlyInAnyOrderEntriesOf(expected);
+    }
+
+    @Test
+    void extrasThatTheNewDistributionLacksAreNotDeletedUnasked() throws Exception {
+        Map<String, String> before = installed.checksums();
+
+        Unpacked.Result result = replaceTheFiles(withoutExtras.home().toString());
+
+        assertThat(result.exitCode()).isNotZero();
+        assertThat(result.output()).contains("extras.zip", "delete lib/javax");
+        assertThat(installed.checksums()).isEqualTo(before);
+    }
+
+    @Test
+    @Tag("slow")
+    void aUserWhoNeedsNoExtrasKeepsNoneOfTheOldRelease() throws Exception {
+        FileUtils.deleteDirectory(installed.home().resolve("lib/javax").toFile());
+
+        assertThat(replaceTheFiles(withoutExtras.home().toString())).isEqualTo(new Unpacked.Result(0, ""));
+
+        assertThat(Packager.files(installed.home()).keySet()).containsAll(OWN)
+                .noneMatch(name -> name.matches("deploy/(backstop\\.ear|javax/backstop.*)|lib/bcp.*|.*-extras\\..*"));
     }
 
     @ParameterizedTest

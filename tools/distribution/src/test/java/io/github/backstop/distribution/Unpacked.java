@@ -15,12 +15,19 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import org.apache.commons.codec.digest.DigestUtils;
 
-/** One of the built zips, unpacked. */
+/** Built zips, unpacked. */
 record Unpacked(Path home) {
     static final String VERSION = System.getProperty("version");
 
     record Result(int exitCode, String output) { }
 
+    /** Unpacks the main zip and the extras. */
+    static Unpacked withExtras(Path directory) throws IOException {
+        of("zip", directory);
+        return of("zip.extras", directory);
+    }
+
+    /** Fails if a file is there already. */
     static Unpacked of(String property, Path directory) throws IOException {
         try (ZipFile zip = new ZipFile(System.getProperty(property))) {
             for (ZipEntry entry : Collections.list(zip.entries())) {
@@ -32,19 +39,25 @@ record Unpacked(Path home) {
         return new Unpacked(directory.resolve("my downloads").resolve("backstop-" + VERSION));
     }
 
-    /** Runs the command as its scripts do. */
     Result backstop(Object... arguments) throws IOException, InterruptedException {
+        return backstopWith(Map.of(), arguments);
+    }
+
+    /** Runs the command as its scripts do. */
+    Result backstopWith(Map<String, String> variables, Object... arguments) throws IOException, InterruptedException {
         Stream<Object> java = Stream.of(Path.of(System.getProperty("java.home"), "bin", "java"),
                 "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Xmx64m", "-cp",
                 home.resolve("lib") + File.separator + "*", "io.github.backstop.command.Backstop");
-        Process process = new ProcessBuilder(Stream.concat(java, Stream.of(arguments)).map(String::valueOf).toList())
-                .directory(home.toFile()).redirectErrorStream(true).start();
+        ProcessBuilder builder = new ProcessBuilder(Stream.concat(java, Stream.of(arguments)).map(String::valueOf)
+                .toList());
+        builder.environment().putAll(variables);
+        Process process = builder.directory(home.toFile()).redirectErrorStream(true).start();
         String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         return new Result(process.waitFor(), output);
     }
 
     List<Part> parts() throws IOException {
-        return Inventory.of(home, Terms.read(), VERSION);
+        return Inventory.of(Packager.files(home), Terms.read(), VERSION);
     }
 
     /** Each file with its SHA-256. */

@@ -134,6 +134,7 @@ class ApplicationsTest {
         assertThat(input.written("liberty-server.xml")).contains("backstop-javax.rar", "mdb-3.2", "cdi-2.0")
                 .doesNotContain("-4.0", "jakarta");
         assertThat(input.output("payara.sh")).doesNotExist();
+        assertThat(input.written("report.txt")).containsPattern("BSTP2406I .* backstop-\\*-extras.zip");
         assertThat(input.run(orders(), "--target", "ee8").err()).contains("neither jakarta nor javax");
     }
 

@@ -63,7 +63,8 @@ public final class InstallClientCommand implements Callable<Integer> {
             }
             for (ClientJar jar : jars.values()) {
                 if (!changed.containsValue(jar)) {
-                    throw new IOException("no archive needs " + jar.file());
+                    throw new IOException("no archive needs " + jar.file()
+                            + (archives.isEmpty() ? ". It is for the javax edition; " + Extras.UNPACK : ""));
                 }
             }
             replacements.apply();
@@ -83,7 +84,7 @@ public final class InstallClientCommand implements Callable<Integer> {
     private void prepareNamed(Replacements replacements) throws IOException {
         for (Path archive : archives) {
             if (!Files.isRegularFile(archive)) {
-                throw new IOException("there is no file " + archive);
+                throw new IOException("there is no file " + archive + (Extras.has(archive) ? "; " + Extras.UNPACK : ""));
             }
             prepare(archive, replacements);
             if (unchanged.containsKey(archive)) {

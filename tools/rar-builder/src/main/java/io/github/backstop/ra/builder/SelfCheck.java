@@ -22,6 +22,9 @@ import java.util.stream.Collectors;
 
 /** What would only show in a server is tried at build time. */
 final class SelfCheck {
+    private static final String JAVAX_EDITION = "; an adapter for Java EE needs lib/javax/backstop-javax-overlay.jar "
+            + "from backstop-*-extras.zip";
+
     private final List<Path> jars;
 
     SelfCheck(List<Path> jars) {
@@ -39,7 +42,8 @@ final class SelfCheck {
                             + " and delegateLookup (docs/reference/other-providers.md)");
                 }
             } catch (ClassNotFoundException | LinkageError | IOException e) {
-                throw new RefusedRarException(name + ", which ra.xml names, cannot be loaded from the RAR: " + e, e);
+                throw new RefusedRarException(name + ", which ra.xml names, cannot be loaded from the RAR: " + e
+                        + (e.toString().contains("javax/resource/") ? JAVAX_EDITION : ""), e);
             }
         }
     }
