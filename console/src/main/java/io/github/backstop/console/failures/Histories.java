@@ -30,7 +30,7 @@ public record Histories(Journal journal, FailedMessages messages) {
             return journal.history(query);
         }
         List<JournalEntry> entries = journal.history(query);
-        if (entries.isEmpty() || ENDINGS.contains(entries.get(0).kind())) {
+        if (!entries.isEmpty() && ENDINGS.contains(entries.get(0).kind())) {
             return entries;
         }
         messages.joinHistories();

@@ -106,7 +106,9 @@ class OpenApiTest {
             assertThat(given.getBoolean("nullable", false)).as(where + " may be null").isTrue();
         } else if (value instanceof JsonArray array) {
             assertThat(schema.getString("type")).as(where).isEqualTo("array");
-            assertThat(array).as(where + " has something to compare").isNotEmpty();
+            // A search has hits or a history. The route of the history compares those entries.
+            assertThat(array.isEmpty()).as(where + " has nothing to compare")
+                    .isEqualTo(where.equals("searchQueues.history"));
             array.forEach(element -> check(where + "[]", schema.getJsonObject("items"), element));
         } else if (value instanceof JsonObject object) {
             JsonObject properties = properties(schema);

@@ -6,7 +6,9 @@ import io.github.backstop.port.failure.FailedDelivery;
 import io.github.backstop.port.failure.FailureCause;
 import io.github.backstop.port.failure.Fingerprint;
 import io.github.backstop.port.journal.JournalRecorder;
+import io.github.backstop.port.journal.RepeatedDelivery;
 import java.time.Clock;
+import java.util.Map;
 import javax.management.MBeanServer;
 
 /** Feeds the journal of an MBean server through the adapter's own code. */
@@ -29,6 +31,19 @@ public final class JournalEntries {
     public void failed(String port, String queue, MessageKey message, int delivery, FailureCause cause) {
         recorder.failed(port, queue, "shop.OrderBean", new FailedDelivery(message.messageId(), delivery, cause,
                 clock.instant()).withFingerprint(new Fingerprint(message.fingerprint())));
+    }
+
+    /** Commits a delivery as a port does, and returns whether the journal was told. */
+    public boolean committed(String port, String id, Map<String, String> traits, int delivery) {
+        boolean repeated = delivery > 1 || recorder.mayHaveFailed(id, traits);
+        if (repeated) {
+            recorder.committed(port, new RepeatedDelivery(id, Fingerprint.of(traits), delivery), clock.instant());
+        }
+        return repeated;
+    }
+
+    public void moved(String port, String id, String text) {
+        recorder.moved(port, id, text, clock.instant());
     }
 
     public void event(String port, String code, String text) {
