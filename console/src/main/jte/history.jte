@@ -12,9 +12,15 @@
 @template.layout.page(visit = visit, title = "History", section = "history", content = @`
   <div class="heading">
     <h1>History</h1>
-    @if(visit.operator() && page.isOfOneMessage())
-      <p class="buttons"><button class="danger" data-action="erase-history" data-message="${visit.get("messageId")}"
-          >Erase this message's history</button></p>
+    @if(page.isOfOneMessage())
+      <p class="buttons">
+        <a class="button" href="${Link.to("messages").with("port", visit.get("port"))
+            .with("text", visit.get("messageId")).href()}">Find it on the queues</a>
+        @if(visit.operator() && page.hasErasable())
+          <button class="danger" data-action="erase-history" data-message="${visit.get("messageId")}"
+          >Erase this message's history</button>
+        @endif
+      </p>
     @endif
   </div>
   @template.part.journal(page.journal())
@@ -55,7 +61,10 @@
             <td class="quiet">@template.part.time(entry.at())</td>
             <td><span class="badge ${entry.failure().isPresent() || entry.code().matches(".*[WE]") ? "warn" : "info"}"
                       title="${entry.code()}">${Format.label(entry.kind().name())}</span></td>
-            <td class="tight">${entry.port()}</td>
+            <td class="tight">
+              @if(!entry.port().isEmpty())<a href="${Link.port(entry.port()).href()}">${entry.port()}</a>@endif
+              @if(entry.failure().isPresent())<bdi class="quiet clip">${entry.failure().get().queue()}</bdi>@endif
+            </td>
             <td class="fill">
               @if(entry.failure().isPresent())
                 <details>
@@ -69,7 +78,7 @@
                   <span class="quiet">· by <bdi>${entry.operator()}</bdi></span>
                 @endif
                 @if(!entry.job().isEmpty())
-                  · <a href="${Link.to("history").with("job", entry.job()).href()}">job</a>
+                  · <a href="${Link.to("job").with("id", entry.job()).href()}">job</a>
                 @endif
                 @if(!entry.detail().isEmpty())<p class="wrap quiet"><bdi>${entry.detail()}</bdi></p>@endif
               @endif

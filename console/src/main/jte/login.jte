@@ -23,10 +23,11 @@
         <input type="hidden" name="token" value="${form.token()}">
         <label class="field">User
           <input id="user" name="user" autocomplete="username" autocapitalize="none" spellcheck="false" required
-                 autofocus="${!form.singleSignOn()}">
+                 value="${form.user()}" autofocus="${!form.singleSignOn() && form.user().isEmpty()}">
         </label>
         <label class="field">Password
-          <input id="password" name="password" type="password" autocomplete="current-password" required>
+          <input id="password" name="password" type="password" autocomplete="current-password" required
+                 autofocus="${!form.user().isEmpty()}">
         </label>
         <button class="${form.singleSignOn() ? null : "primary"}">Log in</button>
       @endif

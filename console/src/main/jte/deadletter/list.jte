@@ -42,7 +42,7 @@
           <td class="tight">${letter.putBy()}</td>
           <td class="number">${Format.size(letter.length())}</td>
           <td>
-            @if(visit.operator())<button data-action="redrive" data-message="${letter.id()}">Resend</button>@endif
+            @if(visit.operator())<button data-action="redrive" data-message="${letter.id()}">Redrive</button>@endif
           </td>
         </tr>
       @endfor

@@ -16,7 +16,7 @@
       <a class="button" href="${Link.to("../history").with("messageId", visit.get("id")).href()}">History</a>
       @if(visit.operator())
         <button class="primary" data-action="redrive" data-message="${visit.get("id")}"
-          >Resend to ${Format.or(page.destination(), "its destination")}</button>
+          >Redrive to ${Format.or(page.destination(), "its destination")}</button>
       @endif
     </p>
   </div>
@@ -33,6 +33,8 @@
       <section class="card padded stack">
         <h2>Body: ${page.bodyTitle()}</h2>
         @if(visit.operator())
+          <p><a href="${Link.to("../message").with("id", visit.get("id")).href()}#body">Read it as text, download it, or
+            resend it to its origin</a></p>
           <pre class="hex" tabindex="0">${page.body()}</pre>
         @else
           <p class="quiet">Only operators can see message bodies.</p>

@@ -23,9 +23,9 @@
           @template.part.field("most", "Message limit", visit.get("most"), "All matches")
           @template.part.field("perSecond", "Messages per second", visit.get("perSecond"), "No limit")
           <button type="button" data-action="try-redrive">Dry run</button>
-          <button type="button" class="primary" data-action="redrive-all">Resend matches</button>
+          <button type="button" class="primary" data-action="redrive-all">Redrive matches</button>
         </div>
-        <p class="quiet">This page resends to the queue in the dead-letter header, which may be a backout queue.
+        <p class="quiet">A redrive goes to the queue in the dead-letter header, which may be a backout queue.
           To resend to a port's input queue, use <a href="messages?place=DEAD_LETTER">Failed messages</a>.</p>
       @endif
       <output id="answer" hidden></output>

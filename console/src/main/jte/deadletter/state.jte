@@ -7,7 +7,7 @@
     <section class="redrive notice stack ${page.state().equals("FAILED") ? "bad" : "info"}" data-state="${page.state()}"
              data-status="${page.title()}${page.isRunning() ? "" : ": " + page.redriven() + " of " + page.matched()}">
       <h2>${page.title()}</h2>
-      <p><b>${page.redriven()}</b> of ${page.matched()} matches resent, ${page.refused()} refused;
+      <p><b>${page.redriven()}</b> of ${page.matched()} matches redriven, ${page.refused()} refused;
         ${page.seen()} read${page.isRunning() ? " so far" : ""}.</p>
       @if(!page.lastRefusal().isEmpty())<p><b>Last refusal:</b> <bdi>${page.lastRefusal()}</bdi></p>@endif
       @if(page.isRunning() && page.visit().operator())

@@ -15,7 +15,7 @@
   !{Failure failure = attempt.failure().orElseThrow();}
   <details open="${attempt.id() == known.get(0).id()}">
     <summary class="wrap"><b>Delivery ${failure.deliveryCount()}</b>
-      <span class="quiet">@template.part.time(attempt.at()) · <bdi>${failure.bean()}</bdi> on
+      <span class="quiet">@template.part.backoutCount(failure.deliveryCount()) · @template.part.time(attempt.at()) · <bdi>${failure.bean()}</bdi> on
         <bdi>${attempt.server()}</bdi></span></summary>
     <pre tabindex="0">${Format.or(failure.trace(), attempt.text())}</pre>
     @template.part.trace(failure.traceId())

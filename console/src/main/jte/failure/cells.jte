@@ -8,7 +8,7 @@
 <td class="tight"><a href="${Link.to("message").with("id", message.id()).href()}"
                      title="${message.messageId()}"><code>${shortId}</code></a></td>
 <td class="tight"><span class="clip" title="${correlation}">
-  ${correlation.startsWith("ID:") ? Format.shortId(correlation.replaceFirst("(00)+$", "")) : correlation}
+  ${Format.shortCorrelation(correlation)}
 </span></td>
 <td class="quiet">@template.part.time(message.time())</td>
 <td class="fill"><span class="clip" title="${message.detail()}">

@@ -20,6 +20,9 @@
       @endif
     </p>
   </div>
+  @if(!message.edited())
+    <p class="notice idle">A restore puts it at the end of <bdi>${message.from()}</bdi>, with BackoutCount 0.</p>
+  @endif
   <div class="columns">
     <div>
       <section class="card" id="cause">
@@ -31,7 +34,9 @@
     </div>
     <div>
       <dl class="card padded facts">
-        <dt>Port</dt><dd>${Format.or(message.port(), "Unknown")}</dd>
+        <dt>Port</dt>
+        <dd>@if(message.port().isEmpty())Unknown@else<%--
+          --%><a href="${Link.port(message.port()).href()}">${message.port()}</a>@endif</dd>
         <dt>Was on</dt><dd><bdi>${message.from()}</bdi></dd>
         <dt>Now on</dt><dd><bdi>${message.queue()}</bdi></dd>
         <dt>${message.edited() ? "Edited" : "Deleted"} by</dt>

@@ -5,6 +5,7 @@
 @import io.github.backstop.console.pages.html.Link
 @param MessageServlet.Editor editor
 !{FailedMessage message = editor.message();}
+!{String port = editor.visit().caller().seesAll() ? "" : message.port();}
 @template.layout.page(visit = editor.visit(), title = "Edit and resend", section = "failures", content = @`
   <p class="crumbs"><a href="failures">Failed messages</a></p>
   <div class="heading"><h1>Edit and resend</h1><code class="quiet wrap">${message.messageId()}</code></div>
@@ -33,6 +34,11 @@
       <button type="button" class="primary" data-action="edit-and-resend">Resend to
         ${Format.or(message.resendTarget(), "the target")}</button>
       <a class="button" href="${Link.to("message").with("id", message.id()).href()}">Cancel</a>
+    </p>
+    <p id="edited" class="buttons" hidden>
+      <a class="button" href="${Link.to("history").with("port", port).with("messageId", message.messageId()).href()}"
+      >See its history and its job</a>
+      <a class="button" href="${Link.to("failures").with("port", port).href()}">Back to failed messages</a>
     </p>
   </form>
 `)

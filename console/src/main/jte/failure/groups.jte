@@ -51,7 +51,7 @@
                   >${Format.unqualified(group.cause().frame())}</code>
                 @endif
                 @template.failure.expiry("The first expires at", group.firstExpiry())
-                <p class="quiet">${group.cause().isKnown() ? group.cause().advice()
+                <p class="quiet sentence">${group.cause().isKnown() ? group.cause().advice()
                     : "The journal has no failure for these messages."}</p>
               </td>
               @template.failure.groupCells(visit, group, members)

@@ -28,7 +28,9 @@
       </p>
       @if(listing.isComplete())
         <p class="buttons without-selection">
-          @template.failure.actions(listing.visit(), listing.criteria().confirmation(), listing.others().isEmpty() ? " all" : " all failed")
+          @template.failure.actions(listing.visit(), listing.criteria().confirmation(),
+              listing.others().isEmpty() ? " all" : listing.page().total() == 1 ? " this one"
+                  : " these " + Format.number(listing.page().total()))
         </p>
       @endif
     @endif

@@ -1,5 +1,6 @@
 <%-- SPDX-License-Identifier: Apache-2.0 --%>
 @import io.github.backstop.console.failures.FailedMessage
+@import io.github.backstop.console.privacy.Originals
 @import io.github.backstop.fleet.queues.MessageContent
 @import io.github.backstop.console.pages.failure.MessageServlet
 @import io.github.backstop.console.pages.html.Format
@@ -39,9 +40,17 @@
         @if(message.expires().isPresent())
           <dt>Expires</dt><dd class="toned bad">@template.part.time(message.expires().get())</dd>
         @endif
+        @if(!message.port().isEmpty())
+          <dt>Port</dt><dd><a href="${Link.port(message.port()).href()}">${message.port()}</a></dd>
+        @endif
         <dt>Origin</dt><dd>${Format.or(message.origin(), "Unknown")}</dd>
         <dt>Now on</dt><dd><bdi>${message.queue()}</bdi> <bdi class="quiet">${message.queueManager()}</bdi></dd>
         <dt>Correlation id</dt><dd>${Format.or(message.correlationId(), "None")}</dd>
+        @if(visit.operator() && !page.editable())
+          <dt>Edit and resend</dt>
+          <dd class="quiet">@if(Originals.areAllowed())Off. It needs the system property
+            <code>backstop.messages.edit=true</code>.@else The privacy file forbids it.@endif</dd>
+        @endif
       </dl>
       <section class="card">
         <div class="heading"><h2>Headers and properties</h2></div>

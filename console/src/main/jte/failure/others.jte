@@ -20,7 +20,10 @@
     <div class="heading"><h2>${Format.count(hits.size(), "message")} on input and trash queues</h2></div>
     <div class="scrolling" tabindex="0" role="group" aria-label="Messages on input and trash queues">
       <table>
-        <thead><tr><th>Message</th><th>State</th><th>Now on</th><th>Port</th><th>What happens next</th></tr></thead>
+        <thead>
+          <tr><th>Message</th><th>Correlation id</th><th>Put</th><th>State</th><th>Now on</th><th>Port</th>
+            <th>What happens next</th></tr>
+        </thead>
         <tbody>
         @for(SearchHit hit : hits)
           !{Link actions = hit.state() == Whereabouts.IN_TRASH
@@ -31,6 +34,9 @@
               <a href="${actions.get("id").isEmpty() ? null : actions.href()}"
                  title="${hit.id()}"><code>${Format.shortId(IdSearch.whole(hit.id()))}</code></a>
             </th>
+            <td class="tight"><bdi class="clip" title="${hit.correlationId()}">${
+                Format.shortCorrelation(hit.correlationId())}</bdi></td>
+            <td data-label="Put">@if(hit.time().isPresent())@template.part.time(hit.time().get())@else–@endif</td>
             <td class="tight" data-label="State">${Format.label(hit.state().name())}</td>
             <td class="tight" data-label="Now on"><bdi class="clip">${hit.queue()}</bdi></td>
             <td class="tight" data-label="Port">
@@ -39,7 +45,11 @@
             <td class="fill">
               <span class="wrap">
                 ${hit.next()}
-                @if(hit.due().isPresent())Due: @template.part.time(hit.due().get())@endif
+                @if(hit.due().isPresent())
+                  ${hit.state() == Whereabouts.IN_TRASH ? "Purge:" : "Earliest move:"}
+                  @template.part.time(hit.due().get())
+                @endif
+                @if(!hit.job().isEmpty())<a href="${Link.to("job").with("id", hit.job()).href()}">See its job</a>@endif
                 @if(!hit.cause().isEmpty())<bdi class="quiet">${Format.unqualified(hit.cause())}</bdi>@endif
               </span>
               @template.failure.expiry("Expires at", hit.expires())

@@ -2,6 +2,7 @@
 @import io.github.backstop.console.pages.failure.JobPage
 @import io.github.backstop.console.pages.failure.JobsServlet
 @import io.github.backstop.console.pages.html.Format
+@import io.github.backstop.console.pages.html.Link
 @param JobsServlet.Recent page
 @template.layout.page(visit = page.visit(), title = "Jobs", section = "jobs", content = @`
   <div class="heading">
@@ -20,14 +21,26 @@
     @endif
     @if(!page.jobs().isEmpty())
       <table>
-        <thead><tr><th>Job</th><th>State</th><th class="number">Done</th><th>Note</th><th>Started</th></tr></thead>
+        <thead>
+          <tr><th>Job</th><th>State</th><th class="number">Done</th><th>Port</th><th>Messages</th><th>Started</th></tr>
+        </thead>
         <tbody>
         @for(JobPage job : page.jobs())
           <tr data-key="${job.status().id()}">
-            <th scope="row" class="tight"><a href="${job.href()}">${job.title()}</a></th>
+            <th scope="row" class="tight"><a href="${job.href()}">${job.title()}</a>
+              <code class="quiet" title="${job.status().id()}">${job.shortId()}</code></th>
             <td><span class="badge ${job.tone()}">${job.state()}</span></td>
             <td class="number" data-label="${job.doneLabel()}">${Format.number(job.status().done())}</td>
-            <td class="fill quiet">${job.status().note()}</td>
+            <td class="tight"><span class="clip">
+              @for(String port : job.ports())<a href="${Link.port(port).href()}">${port}</a> @endfor
+            </span></td>
+            <td class="fill">
+              @if(!job.handledMessages().isEmpty())
+                <p>${job.status().total() > 1 ? "The last: " : ""}
+                  @template.job.message(page.visit(), job.handledMessages().get(0))</p>
+              @endif
+              <p class="quiet">${job.status().note()}</p>
+            </td>
             <td class="tight">@template.part.time(job.status().started())
               <bdi class="quiet">${job.status().operator()}</bdi></td>
           </tr>

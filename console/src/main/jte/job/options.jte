@@ -19,8 +19,8 @@
 @else
   @if(verb.equals("delete"))
     <p class="notice warn"><b>You can undo this on the job's page for
-      ${Format.count(undoPeriod.orElseThrow().toHours(), "hour")}.</b> If the trash queue cannot be used, you are asked
-      again.</p>
+      ${Format.count(undoPeriod.orElseThrow().toHours(), "hour")}.</b> An undo puts each message at the end of its
+      queue, with BackoutCount 0. If the trash queue cannot be used, you are asked again.</p>
     <label><input type="checkbox" name="confirm" value="${plan.messages().code()}" autocomplete="off" required>
       Delete ${plan.count() == 1 ? "this message" : "these messages"}</label>
   @elseif(verb.equals("move"))
@@ -41,8 +41,8 @@
           </select>
         </label>
         @if(plan.needsTarget() > 1)
-          <p>Of copies with one id, the port gets one. For publications, first search for the correlation id of
-            the port's subscription: ID: and the DESTCORL that DISPLAY SUB shows.</p>
+          <p>If several selected messages have the same id and content, only one is resent to this port.
+            For publications, first search for the correlation id of the port's subscription: ID: and the DESTCORL that DISPLAY SUB shows.</p>
         @endif
       @endif
       <label class="field">Target queue for messages of unknown origin

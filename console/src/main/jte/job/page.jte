@@ -5,6 +5,7 @@
 @import io.github.backstop.console.pages.html.Format
 @import io.github.backstop.console.pages.html.Link
 @import io.github.backstop.console.privacy.Originals
+@import io.github.backstop.fleet.journal.JournalEntry
 @param JobPage job
 !{JobStatus status = job.status();}
 @template.layout.page(visit = job.visit(), title = job.title(), section = "jobs", content = @`
@@ -30,6 +31,21 @@
       @if(status.state() == JobState.INTERRUPTED)
         <p class="notice bad" data-key="interrupted">Server <bdi>${status.server()}</bdi> stopped while it ran this job.
           No message is lost, and a resume handles none twice.</p>
+      @endif
+      @if(job.leftInTrash() > 0 || job.toRepeat().isPresent())
+        <div id="left-in-trash" class="notice warn stack" data-key="left-in-trash">
+          <p><b>This job left ${job.leftInTrash() > 0 ? Format.count(job.leftInTrash(), "message") : "messages"}
+            in the trash.</b> Such messages are not purged. Fix what the note below names, and bring them back again.</p>
+          @if(job.toRepeat().isPresent())
+            !{String delete = job.toRepeat().get().id();}
+            <p class="buttons">
+              @if(job.visit().operator())
+                <button class="primary" data-action="undo-job" data-key="${delete}">Repeat the undo</button>
+              @endif
+              <a class="button" href="${Link.to("job").with("id", delete).href()}">See the delete</a>
+            </p>
+          @endif
+        </div>
       @endif
       @if(!job.newFailures().isEmpty())
         <p id="new-failures" class="notice warn" data-key="new-failures">
@@ -61,7 +77,17 @@
             check, @template.part.time(status.checkedAt().get()). What has happened since is on the port's page.</p>
         @endif
         @if(!status.note().isEmpty())<p class="notice">${status.note()}</p>@endif
+        @if(job.mayUndo())
+          <p class="quiet">An undo puts each message at the end of the queue that it came from, with BackoutCount 0.</p>
+        @endif
         <dl class="facts">
+          @if(!job.handledMessages().isEmpty())
+            <dt>${status.total() == 1 ? "Message" : status.total() > job.handledMessages().size() ? "Last messages"
+                : "Messages"}</dt>
+            <dd id="messages">
+              @for(JournalEntry entry : job.handledMessages())<p>@template.job.message(job.visit(), entry)</p>@endfor
+            </dd>
+          @endif
           @if(!job.ports().isEmpty())
             <dt>${job.ports().size() == 1 ? "Port" : "Ports"}</dt>
             <dd id="ports">@for(String port : job.ports())<a href="${Link.port(port).href()}">${port}</a> @endfor</dd>
@@ -69,6 +95,7 @@
           @template.job.targets(status.targets(), job.targetNames())
           <dt>Started</dt><dd>@template.part.time(status.started()) by <bdi>${status.operator()}</bdi></dd>
           @if(status.ended().isPresent())<dt>Ended</dt><dd>@template.part.time(status.ended().get())</dd>@endif
+          <dt>Id</dt><dd><code>${status.id()}</code></dd>
           <dt>Server</dt><dd id="server">${status.server()}</dd>
           @if(job.mayUndo() && status.undoneBy().isEmpty())
             <dt>Undo until</dt><dd>@template.part.time(status.undoUntil().get())</dd>

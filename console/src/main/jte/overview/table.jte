@@ -5,6 +5,7 @@
 @import io.github.backstop.console.pages.port.PortRow
 @import io.github.backstop.fleet.ports.PendingTransactions
 @import io.github.backstop.fleet.watch.WatchSettings
+@import io.github.backstop.port.status.Condition
 @import java.util.List
 @param Overview overview
 !{Visit visit = overview.visit();}
@@ -72,10 +73,10 @@
             @template.overview.column(overview.order(), "state", "Condition")
             @if(several)<th class="number" title="On how many servers the port has that condition">Servers</th>@endif
             @template.overview.column(overview.order(), "queue", "Queue", "extra")
-            @template.overview.column(overview.order(), "waiting", "Queued", "number")
+            @template.overview.column(overview.order(), "waiting", "Queued (CURDEPTH)", "number")
             @template.overview.column(overview.order(), "backedOut", "Backed out", "number")
             @template.overview.column(overview.order(), "deadLettered", "Dead-lettered", "number")
-            @template.overview.column(overview.order(), "oldest", "Oldest", "number")
+            @template.overview.column(overview.order(), "oldest", "Oldest of these", "number")
             <th title="The last 15 minutes">
               <span class="toned good">Commits</span> /
               <span class="toned bad">failures</span></th>
@@ -89,4 +90,9 @@
       </table>
     @endif
   </div>
+  <dl id="meanings" class="facts quiet meaning" data-key="meanings">
+    @for(Condition condition : overview.rows().stream().map(PortRow::condition).distinct().sorted().toList())
+      <dt>${condition.label()}</dt><dd>${condition.meaning()}</dd>
+    @endfor
+  </dl>
 </div>

@@ -5,6 +5,7 @@
 @import io.github.backstop.console.pages.html.Link
 @import io.github.backstop.console.pages.html.Visit
 @import io.github.backstop.fleet.ports.PortStory
+@import java.util.Map
 @param Visit visit
 @param BodyView body
 @param Content note
@@ -22,10 +23,11 @@
       @if(!body.charset().isEmpty())
         <form class="buttons" action="${self.path()}#body">
           @template.part.hidden(self.without("charset").with("view", body.mode()))
-          <label class="quiet" for="charset">Code page</label>
+          <label class="quiet" for="charset">Code page (CCSID)</label>
           <select id="charset" name="charset">
-            @for(String name : body.codePages())
-              <option value="${name}" selected="${name.equals(body.charset())}">${name}</option>
+            @for(Map.Entry<String, String> page : body.codePages().entrySet())
+              <option value="${page.getKey()}" selected="${page.getKey().equals(body.charset())}">${
+                  page.getValue()}</option>
             @endfor
           </select>
           <button>Apply</button>

@@ -10,5 +10,6 @@
   @if(!port.lastFailedMessageId().isEmpty())
     <a href="${message.href()}"><code>${port.lastFailedMessageId()}</code></a>
   @endif
-  <span class="quiet">delivery ${port.lastFailedDeliveryCount()}, @template.part.time(port.lastFailureTime())</span>
+  <span class="quiet">delivery ${port.lastFailedDeliveryCount()}
+    @template.part.backoutCount(port.lastFailedDeliveryCount()), @template.part.time(port.lastFailureTime())</span>
 </p>

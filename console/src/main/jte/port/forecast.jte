@@ -19,7 +19,7 @@
   <dl class="limits">
     @if(timed)
       <div><dt>Retry time</dt><dd>${Quantities.time(forecast.retryForSeconds())}</dd></div>
-      <div><dt>Order</dt><dd>${forecast.mode().equals("ordered") ? "Kept" : "Not kept (flow)"}</dd></div>
+      <div><dt>Order</dt><dd>${forecast.mode().equals("ordered") ? "Kept" : "Not kept"}</dd></div>
     @endif
     @if(!timed || forecast.maximumRetries() >= 0)
       <div><dt>Maximum retries</dt><dd>${

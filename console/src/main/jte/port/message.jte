@@ -19,7 +19,8 @@
       @if(page.failure().isPresent())
         !{QueuedMessagePage.LastFailure failure = page.failure().get();}
         <section class="card padded stack">
-          <h2>Failed at delivery ${failure.deliveryCount()}</h2>
+          <h2>Failed at delivery ${failure.deliveryCount()}
+            <span class="quiet">@template.part.backoutCount(failure.deliveryCount())</span></h2>
           <pre tabindex="0">${failure.cause()}</pre>
           <p class="buttons quiet">Attempts: @for(String time : failure.times())@template.part.time(time)@endfor</p>
         </section>

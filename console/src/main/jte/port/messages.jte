@@ -26,6 +26,7 @@
             @if(!queue.place().equals("INPUT"))· from ${Format.or(row.origin(), "an unknown queue")}@endif
             @if(row.backoutCount() > 0)
               · <span class="toned bad">rolled back ${Format.count(row.backoutCount(), "time")}</span>
+              (BackoutCount)
             @endif
           </td>
           <td>@if(!queue.inOutage())@template.port.actions(visit, row.id(), queue.place())@endif</td>

@@ -35,6 +35,7 @@
       @if(page.visit().operator())@template.port.controls(row, page.servers())@endif
     </p>
   </div>
+  <p id="meaning" class="quiet meaning">${row.state()}: ${row.condition().meaning()}</p>
   @if(!page.servers().problem().isEmpty())@template.part.servers(page.servers())@endif
   @if(row.fleet().stoppedEverywhere().isPresent())
     !{FleetStop stop = row.fleet().stoppedEverywhere().get();}
@@ -56,10 +57,10 @@
   @endif
   <div class="columns level">
     <dl class="card padded numbers">
-      <div><dt>Queued</dt><dd>@template.port.count(row.waiting(), self, "")</dd></div>
+      <div><dt>Queued (CURDEPTH)</dt><dd>@template.port.count(row.waiting(), self, "")</dd></div>
       <div><dt>Backed out</dt><dd>@template.port.count(row.backedOut(), failures)</dd></div>
       <div><dt>Dead-lettered</dt><dd>@template.port.count(row.deadLettered(), failures)</dd></div>
-      <div><dt>Oldest</dt><dd>${row.oldest().map(Format::age).orElse("–")}</dd></div>
+      <div><dt>Oldest queued or failed</dt><dd>${row.oldest().map(Format::age).orElse("–")}</dd></div>
       <div><dt>Last 15 minutes</dt><dd>@template.port.chart(row.chart())</dd></div>
       @if(!row.fleet().isMissing())
       <div><dt>Delivered</dt><dd>${Format.number(figures.delivered())}</dd></div>
@@ -82,10 +83,18 @@
       <dt>Destination</dt><dd>${Format.or(port.destination(), "None")}</dd>
       @if(page.subscription().isPresent())<dt>Subscription</dt><dd>${page.subscription().get()}</dd>@endif
       @if(row.source() != PortRow.Source.NONE)
-      <dt>Capacity</dt><dd>${row.signals().input().map(QueueSignal::capacity).filter(most -> most >= 0)
+      <dt>Capacity (MAXDEPTH)</dt><dd>${row.signals().input().map(QueueSignal::capacity).filter(most -> most >= 0)
           .map(most -> Format.count(most, "message")).orElse("Unknown")}</dd>
-      <dt>Backout queue</dt><dd>${row.signals().backout().map(QueueSignal::queue).orElse("None known")}</dd>
-      <dt>Dead-letter queue</dt><dd>${row.signals().deadLetter().map(QueueSignal::queue).orElse("None known")}</dd>
+      <dt>Backout queue (BOQNAME)</dt><dd>${
+          row.signals().backout().map(QueueSignal::queue).orElse("None known")}</dd>
+      <dt>Dead-letter queue (DEADQ)</dt>
+      <dd>
+        @if(row.signals().deadLetter().isPresent() && page.visit().caller().seesAll())
+          <a href="${self.at("dead-letters").href()}">${row.signals().deadLetter().get().queue()}</a>
+        @else
+          ${row.signals().deadLetter().map(QueueSignal::queue).orElse("None known")}
+        @endif
+      </dd>
       @if(forecast.isEmpty())
       <dt>Maximum retries</dt><dd>${port.maximumRetries() < 0 ? "No limit" : Format.number(port.maximumRetries())}</dd>
       @endif

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
-import { dismissToast, toast } from "./dialogs.js";
+import { confirmed, count, dismissToast, toast } from "./dialogs.js";
 import { jobActions } from "./job-actions.js";
 import { portActions } from "./port-actions.js?v=5";
 import { loadList, poll, startRegions } from "./regions.js";
-import { selectAll, showSelection } from "./selection.js";
+import { selectAll, selected, showSelection } from "./selection.js";
 import { localizeTimeFields, localizeTimes } from "./times.js";
 
 const actions = { ...portActions, ...jobActions };
@@ -48,6 +48,18 @@ document.querySelector("[data-back]")?.addEventListener("click", (event) => {
   if (history.length < 2 || !document.referrer.startsWith(location.origin)) return;
   event.preventDefault();
   history.back();
+});
+
+document.addEventListener("click", async (event) => {
+  const link = event.target.closest(".selectable a[data-page]");
+  if (!link || selected().length === 0) return;
+  event.preventDefault();
+  if (await confirmed({
+    title: `Drop your selection of ${count(selected().length, "message")}?`,
+    text: "A selection covers one page. To use it, choose Resend, Move, Export or Delete before you turn the page.",
+    yes: "Turn the page",
+    danger: false,
+  })) location.assign(link.href);
 });
 
 // Enter in a field must not start a job, nor reload its form.

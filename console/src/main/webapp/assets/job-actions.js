@@ -37,6 +37,7 @@ async function editAndResend({ form }) {
   const answer = await postKeeping("Edit", `failed-message/edit-and-resend?${fields(form)}&convert=${!file}`, body);
   answerIn(form, answer);
   form.querySelector(".buttons").hidden = answer.ok;
+  form.querySelector("#edited").hidden = !answer.ok;
 }
 
 async function cancel(kind, button) {

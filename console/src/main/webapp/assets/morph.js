@@ -29,7 +29,8 @@ export function morph(current, wanted) {
 function morphAttributes(current, wanted) {
   for (const name of new Set([...current.getAttributeNames(), ...wanted.getAttributeNames()])) {
     const value = wanted.getAttribute(name);
-    if (name === "open" || value === current.getAttribute(name)) continue;
+    const holdsFocus = name === "tabindex" && current === document.activeElement;
+    if (name === "open" || holdsFocus || value === current.getAttribute(name)) continue;
     if (value === null) {
       current.removeAttribute(name);
     } else {

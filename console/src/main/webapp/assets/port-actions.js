@@ -94,13 +94,27 @@ async function retire(button) {
   return answer;
 }
 
-async function redrive(button, dryRun) {
+function postRedrive(button, dryRun) {
   const parameters = fields(button.form);
   parameters.delete("name");
   parameters.set("dryRun", dryRun);
-  const answer = await post(`${pathOf(button)}/redrive?${parameters}`);
+  return post(`${pathOf(button)}/redrive?${parameters}`);
+}
+
+// A dry run gives the question its count.
+async function redriveAll(button) {
+  const trial = await postRedrive(button, true);
+  if (!trial.ok) return answerIn(button.form, trial);
+  if (!await confirmed({
+    title: `Redrive ${fields(button.form).has("filter") ? "the matching" : "all"} dead letters?`,
+    text: `Dry run: ${trial.message}. Each goes to the queue in its dead-letter header, as the user of ` +
+      `${button.port}. You can cancel at any time.`,
+    yes: "Redrive",
+    danger: false,
+  })) return;
+  const answer = await postRedrive(button, false);
   answerIn(button.form, answer);
-  button.form.querySelector("output").hidden = answer.ok && !dryRun; // the progress card takes over
+  button.form.querySelector("output").hidden = answer.ok; // the progress card takes over
 }
 
 export const portActions = {
@@ -140,7 +154,8 @@ export const portActions = {
   resend: onMessage,
   delete: async (button) => await confirmed({
     title: "Delete this message?",
-    text: `${button.message} goes to the trash queue. You can undo that under Jobs, until it is purged.`,
+    text: `${button.message} goes to the trash queue. You can undo that under Jobs, until it is purged. ` +
+      "It then returns to the end of its queue, with BackoutCount 0.",
     yes: "Delete",
   }) && deleteMessage(button),
 
@@ -150,12 +165,7 @@ export const portActions = {
     yes: "Erase",
   }) && eraseHistory(button),
   redrive: (button) => postAndLeave(button, `dead-letters/${segmentOf(button.message)}/redrive`),
-  "try-redrive": (button) => redrive(button, true),
-  "redrive-all": async (button) => await confirmed({
-    title: `Resend ${fields(button.form).has("filter") ? "the matching" : "all"} dead letters?`,
-    text: `Each goes to its original destination, as the user of ${button.port}. You can cancel at any time.`,
-    yes: "Resend",
-    danger: false,
-  }) && redrive(button, false),
+  "try-redrive": async (button) => answerIn(button.form, await postRedrive(button, true)),
+  "redrive-all": redriveAll,
   "cancel-redrive": (button) => post(`${pathOf(button)}/redrive/cancel`),
 };

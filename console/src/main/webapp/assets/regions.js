@@ -46,6 +46,7 @@ function dropRepeatedMessages() {
 
 function show(region, answer, status) {
   const focused = document.activeElement;
+  const around = ancestors(focused);
   localizeTimes(answer);
   const content = answer.getElementById(region.id);
   const problem = answer.querySelector(".problem");
@@ -58,7 +59,17 @@ function show(region, answer, status) {
   }
   dropRepeatedMessages();
   document.dispatchEvent(new Event("regionchange"));
-  if (document.activeElement !== focused) focused.focus({ preventScroll: true }); // its row has moved
+  if (region.contains(around.find((element) => element.isConnected))) keepFocus(focused, around);
+}
+
+const ancestors = (element) => element ? [element, ...ancestors(element.parentElement)] : [];
+
+// An action can move, disable or remove its own button. The next Tab then goes on from what is left around it.
+function keepFocus(focused, around) {
+  const target = around.find((element) => element.isConnected && !element.disabled && element.checkVisibility());
+  if (!target || target === document.activeElement) return;
+  if (target !== focused) target.tabIndex = -1;
+  target.focus({ preventScroll: true });
 }
 
 export async function loadList() {

@@ -19,8 +19,12 @@ import io.github.backstop.console.failures.Selection;
 import io.github.backstop.console.privacy.Originals;
 import io.github.backstop.console.security.Caller;
 import io.github.backstop.console.text.Wording;
+import io.github.backstop.fleet.journal.HistoryQuery;
+import io.github.backstop.fleet.journal.Journal;
+import io.github.backstop.fleet.journal.JournalEntry;
 import io.github.backstop.fleet.member.Fleet;
 import io.github.backstop.fleet.queues.MessageContent;
+import io.github.backstop.port.failure.IdSearch;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.servlet.http.HttpServletRequest;
@@ -39,7 +43,9 @@ import jakarta.ws.rs.core.StreamingOutput;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.NoSuchElementException;
 import java.util.Objects;
+import java.util.Optional;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.enums.SchemaType;
 import org.eclipse.microprofile.openapi.annotations.media.Content;
@@ -64,6 +70,8 @@ public class FailedMessageResource {
     private BulkJobs jobs;
     @Inject
     private Fleet fleet;
+    @Inject
+    private Journal journal;
     @Inject
     private HttpServletRequest request;
 
@@ -216,15 +224,30 @@ public class FailedMessageResource {
         } else if (!text && !type.startsWith(MediaType.APPLICATION_OCTET_STREAM)) {
             throw new IllegalArgumentException("send the new body as text/plain or application/octet-stream");
         }
-        if (text) {
-            edited = TextBody.toStored(RequestText.decode(edited, RequestText.charset(request),
-                            Wording.of(", or send its bytes as they are, %s", TextBody.AS_BYTES)),
-                    bytes -> read(id, bytes).content(), convert);
+        try {
+            if (text) {
+                edited = TextBody.toStored(RequestText.decode(edited, RequestText.charset(request),
+                                Wording.of(", or send its bytes as they are, %s", TextBody.AS_BYTES)),
+                        bytes -> read(id, bytes).content(), convert);
+            }
+            BulkJobs.Edited sent = jobs.editAndResend(ParameterCheck.required("id", id), edited, target, permanently,
+                    ConsoleApi.requester(request));
+            return new Message("The edited message was sent to " + sent.target() + "."
+                    + (sent.job().isEmpty() ? "" : " Job " + sent.job() + " keeps the original."));
+        } catch (NoSuchElementException gone) {
+            throw lastAction(id).map(done -> new NoSuchElementException("Nothing was changed, because no failed "
+                    + "message has this id any more. The last action on it, by " + done.operator() + ", was: "
+                    + done.text() + ".")).orElse(gone);
         }
-        BulkJobs.Edited sent = jobs.editAndResend(ParameterCheck.required("id", id), edited, target, permanently,
-                ConsoleApi.requester(request));
-        return new Message("The edited message was sent to " + sent.target() + "."
-                + (sent.job().isEmpty() ? "" : " Job " + sent.job() + " keeps the original."));
+    }
+
+    /** Whoever repeats an edit after a lost answer needs to know whether the first one was done. */
+    private Optional<JournalEntry> lastAction(String id) {
+        if (id.isBlank() || IdSearch.ending(id).isPresent() || !journal.status().available()) {
+            return Optional.empty();
+        }
+        return journal.history(HistoryQuery.latest(1).messageId(id).kinds(JournalEntry.Kind.ACTION)).stream()
+                .filter(entry -> Caller.of(request).sees(entry.port())).findFirst();
     }
 
     private MessageDetail read(String id, int bodyBytes) {

@@ -13,9 +13,17 @@ import java.util.Optional;
  * @param due   when that happens at the latest; empty if no clock runs
  * @param cause the class of its last exception, or another title; empty if none is known
  * @param job   that has put it on the trash queue; usually empty
+ * @param time  of its put or, for a failed message, as {@link FailedMessage#time()}; empty if it is unknown
+ * @param correlationId as JMS shows it; empty if it has none, or its port is hidden
  */
 public record SearchHit(String id, Whereabouts state, String queueManager, String queue, String port, String next,
-        Optional<Instant> due, Optional<Instant> expires, String cause, String job) {
+        Optional<Instant> due, Optional<Instant> expires, String cause, String job, Optional<Instant> time,
+        String correlationId) {
+
+    public SearchHit(String id, Whereabouts state, String queueManager, String queue, String port, String next,
+            Optional<Instant> due, Optional<Instant> expires, String cause, String job) {
+        this(id, state, queueManager, queue, port, next, due, expires, cause, job, Optional.empty(), "");
+    }
 
     /** Servers tell each other these names. */
     public enum Whereabouts { STOPPING_PORT, RETRYING, WAITING, BACKED_OUT, DEAD_LETTER, IN_TRASH }
@@ -24,6 +32,11 @@ public record SearchHit(String id, Whereabouts state, String queueManager, Strin
         return new SearchHit(message.id(), message.deadLetter() ? Whereabouts.DEAD_LETTER : Whereabouts.BACKED_OUT,
                 message.queueManager(), message.queue(), message.port(),
                 "It stays until you resend, move or delete it.", Optional.empty(), message.expires(),
-                message.cause().title(), "");
+                message.cause().title(), "", Optional.of(message.time()), message.correlationId());
+    }
+
+    /** Adds what tells it from other hits. */
+    public SearchHit sent(Optional<Instant> at, String correlation) {
+        return new SearchHit(id, state, queueManager, queue, port, next, due, expires, cause, job, at, correlation);
     }
 }

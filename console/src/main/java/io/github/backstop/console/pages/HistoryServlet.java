@@ -13,6 +13,8 @@ import io.github.backstop.fleet.journal.HistoryQuery;
 import io.github.backstop.fleet.journal.Journal;
 import io.github.backstop.fleet.journal.JournalEntry;
 import io.github.backstop.fleet.journal.JournalStatus;
+import io.github.backstop.fleet.member.Fleet;
+import io.github.backstop.fleet.member.FleetPort;
 import io.github.backstop.port.failure.IdSearch;
 import jakarta.inject.Inject;
 import jakarta.servlet.annotation.WebServlet;
@@ -28,6 +30,7 @@ public class HistoryServlet extends ViewServlet {
     private static final int PAGE_SIZE = 100;
 
     @Inject transient Journal journal;
+    @Inject transient Fleet fleet;
     @Inject transient FailedMessages messages;
 
     /** @param older the next page, if there is one */
@@ -38,6 +41,22 @@ public class HistoryServlet extends ViewServlet {
             String id = visit.get("messageId");
             return !id.isBlank() && IdSearch.ending(id).isEmpty();
         }
+
+        /** An erasure leaves the audit. */
+        public boolean hasErasable() {
+            return isOfOneMessage() && entries.stream().anyMatch(entry -> entry.kind() != JournalEntry.Kind.ACTION);
+        }
+    }
+
+    /** The journal's index needs the exact name. Two ports may differ in their case alone. */
+    private String port(Visit visit) {
+        String typed = visit.get("port");
+        if (typed.isEmpty()) {
+            return typed;
+        }
+        List<String> alike = fleet.view().allPorts().stream().map(FleetPort::name).filter(typed::equalsIgnoreCase)
+                .toList();
+        return alike.size() == 1 && visit.caller().sees(alike.get(0)) ? alike.get(0) : typed;
     }
 
     @Override
@@ -48,8 +67,8 @@ public class HistoryServlet extends ViewServlet {
             throw new InvalidRequestException("%s must be the number of an entry.", Wording.parameter("before"));
         }
         List<JournalEntry> found = new Histories(journal, messages).read(new HistoryQuery(PAGE_SIZE + 1,
-                visit.get("port"),
-                kind.isEmpty() ? Set.of() : Set.of(JournalEntry.Kind.valueOf(kind)), visit.get("messageId"),
+                port(visit), kind.isEmpty() ? Set.of() : Set.of(JournalEntry.Kind.valueOf(kind)),
+                visit.get("messageId"),
                 visit.get("job"), before.isEmpty() ? Long.MAX_VALUE : Long.parseLong(before), visit.get("operator"),
                 visit.link().time("from"), visit.link().time("to")));
         Optional<Link> older = found.size() <= PAGE_SIZE ? Optional.empty()

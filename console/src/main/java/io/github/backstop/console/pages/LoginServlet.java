@@ -4,6 +4,7 @@ package io.github.backstop.console.pages;
 import io.github.backstop.console.log.ConsoleMessage;
 import io.github.backstop.console.pages.html.Templates;
 import io.github.backstop.console.pages.html.View;
+import io.github.backstop.console.pages.html.Visit;
 import io.github.backstop.console.security.Caller;
 import io.github.backstop.console.security.ConsoleSession;
 import io.github.backstop.console.security.LoginFilter;
@@ -30,12 +31,16 @@ public class LoginServlet extends HttpServlet {
     /**
      * The login form.
      *
+     * @param user    of the attempt that has just failed; usually empty
      * @param problem why the last attempt failed; empty at first
      * @param cutOff  whether a login holds only on the server that takes it
      * @param exposed whether a password would travel in clear text, so that the form must not ask for one
      */
-    public record Form(String token, String problem, boolean password, boolean singleSignOn, boolean cutOff,
-            boolean exposed) { }
+    public record Form(String token, String user, String problem, boolean password, boolean singleSignOn,
+            boolean cutOff, boolean exposed) { }
+
+    /** Offers the logout again, with this login's token. */
+    public record StillLoggedIn(Visit visit) { }
 
     /** A page that goes on to another. */
     public record Forward(String address) { }
@@ -45,7 +50,9 @@ public class LoginServlet extends HttpServlet {
         ConsoleSession session = ConsoleSession.of(request);
         Optional<SingleSignOn> signOn = session.singleSignOn();
         Optional<SingleSignOn.Problem> problem = Optional.empty();
-        if (signOn.isPresent() && request.getServletPath().equals(SingleSignOn.START)) {
+        if (request.getServletPath().equals(LOGOUT)) {
+            Templates.send(response, new View("logout", new StillLoggedIn(Visit.of(request))));
+        } else if (signOn.isPresent() && request.getServletPath().equals(SingleSignOn.START)) {
             problem = signOn.get().start();
         } else if (signOn.isPresent() && request.getServletPath().equals(SingleSignOn.CALLBACK)) {
             problem = signOn.get().finish();
@@ -101,7 +108,9 @@ public class LoginServlet extends HttpServlet {
             throws IOException {
         ConsoleSession session = ConsoleSession.of(request);
         boolean exposed = session.exposesPasswords();
-        Templates.send(response, new View("login", new Form(session.token(), problem, session.allowsPasswords()
-                && !exposed, session.singleSignOn().isPresent(), session.loginsAreCutOff(), exposed)));
+        String user = request.getMethod().equals("POST") ? text(request, "user") : "";
+        Templates.send(response, new View("login", new Form(session.token(), user, problem,
+                session.allowsPasswords() && !exposed, session.singleSignOn().isPresent(), session.loginsAreCutOff(),
+                exposed)));
     }
 }

@@ -103,7 +103,9 @@ public class LoginFilter extends HttpFilter {
         }
         caller.get().sends(request);
         Optional<Wording> refusal = refusal(request, caller.get(), path);
-        if (refusal.isPresent()) {
+        if (refusal.isPresent() && isLogoutButton(request, path)) {
+            ReturnAddress.redirect(response, request.getContextPath() + LOGOUT);
+        } else if (refusal.isPresent()) {
             ApiAnswer.refuse(request, response, HttpServletResponse.SC_FORBIDDEN, refusal.get());
         } else {
             chain.doFilter(request, response);
@@ -138,11 +140,18 @@ public class LoginFilter extends HttpFilter {
         return objection.map(why -> Wording.of("%s %s", REFUSED, why));
     }
 
+    private static boolean isLogoutButton(HttpServletRequest request, String path) {
+        return path.equals(LOGOUT) && Audience.isNavigation(request);
+    }
+
     private static void turnAway(HttpServletRequest request, HttpServletResponse response, String path)
             throws IOException {
         boolean navigates = Audience.isNavigation(request) && !path.equals("/api") && !path.equals("/metrics");
         boolean bearer = ConsoleSession.of(request).hasBearerToken();
-        if (request.getMethod().equals("GET") && !bearer && (navigates || PAGES.contains(path))) {
+        if (isLogoutButton(request, path)) {
+            ReturnAddress.redirect(response, request.getContextPath() + LOGIN); // another tab has logged out
+            return;
+        } else if (request.getMethod().equals("GET") && !bearer && (navigates || PAGES.contains(path))) {
             ReturnAddress.remember(request, response);
             ReturnAddress.redirect(response, request.getContextPath() + LOGIN);
             return;

@@ -175,7 +175,8 @@ class IncidentTextsTest extends WatchedOrders {
                 "# webhook\n" + chat.events() + "\n" + chat.accepted.get(0).getString("text"),
                 "# show\n" + show(),
                 "# ports\n" + all("(?m)^  (condition|diagnosis|action|reason|cause): .*", command("ports")),
-                "# check\n" + all("(?m)^  (its condition is|its queues were|server shop2).*\n.*", check),
+                "# check\n" + all("(?m)^  (its condition is|its queues were|server shop2).*\n.*"
+                        + "(\n    backstop .*\n.*)?", check),
                 "# overview\n" + visible(all("(?s)<td class=\"fill\">.*?</td>", console.overview())),
                 "# page\n" + visible(all("(?s)<section id=\"trouble\".*?</section>", console.page(PORT))) + "\n")
                 .replaceAll("\\d{4}-\\d\\d-\\d\\d[T ][\\d:.]+(Z| UTC)|running now", "TIME")

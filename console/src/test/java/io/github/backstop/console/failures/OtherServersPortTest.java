@@ -81,7 +81,7 @@ class OtherServersPortTest extends FleetIncident {
         await().until(() -> two.fleet.portsElsewhere().contains("LP.REFUNDS"));
 
         await().untilAsserted(() -> assertThat(two.page("LP.REFUNDS")).contains("Last failure", "sold out",
-                "<dt>Backout queue</dt><dd>SHARED<", "<dt>Maximum retries</dt><dd>5<", "explain?port=LP.REFUNDS")
+                "(BOQNAME)</dt><dd>SHARED<", "<dt>Maximum retries</dt><dd>5<", "explain?port=LP.REFUNDS")
                 .containsPattern("(?s)Dead-lettered</dt><dd>\\s*<[^>]*>0<"));
         assertThat(new Explanations(two.fleet.mbeans()).ask("LP.REFUNDS", Map.of("BOTHRESH", "3")).values())
                 .containsEntry("BOTHRESH", "3").containsEntry("BOQNAME", "SHARED");

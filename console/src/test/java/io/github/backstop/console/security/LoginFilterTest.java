@@ -117,11 +117,34 @@ class LoginFilterTest {
     @Test
     void aBrowserIsNeverShownJson() throws Exception {
         String browser = "text/html,application/xhtml+xml";
-        Http logout = pass(Http.post("/logout", null).inSessionOf(loggedIn(Http.OPERATOR)).header("Accept", browser));
         Http download = pass(Http.get("/api", "/failed-message/body").header("Accept", browser));
 
-        assertThat(logout.body.toString()).startsWith("Nothing was done").contains("Reload the page");
         assertThat(download.body.toString()).startsWith("You are not logged in.");
+    }
+
+    @Test
+    void aLogoutFromAnOutdatedTabLeadsToTheLoginOrToALogoutThatWorks() throws Exception {
+        String browser = "text/html,application/xhtml+xml";
+        Http login = loggedIn(Http.OPERATOR);
+
+        assertThat(pass(Http.post("/logout", null).header("Accept", browser)).answered.get("Location"))
+                .endsWith("/login");
+        assertThat(pass(Http.post("/logout", null).inSessionOf(login).header("Accept", browser)).answered
+                .get("Location")).endsWith("/logout");
+        assertThat(passed).isFalse();
+
+        Http again = pass(Http.get("/logout", null).inSessionOf(login).header("Accept", browser));
+        servlet.doGet(again.request(), again.response());
+        assertThat(again.body.toString()).contains("You are still logged in", token(login));
+    }
+
+    @Test
+    void aFailedLoginKeepsTheNameButNotThePassword() throws Exception {
+        Http failed = pass(Http.post("/login", null).parameter("user", "<al>").parameter("password", "guessed"));
+
+        servlet.doPost(failed.request(), failed.response());
+
+        assertThat(failed.body.toString()).containsPattern("value=\"&lt;al(>|&gt;)\"").doesNotContain("guessed");
     }
 
     private String undo(Http login, String accept) throws Exception {

@@ -27,6 +27,7 @@ final class Incident implements Story {
             "Resend another cause, and see its messages fail again.",
             "Delete some messages, and undo that on the job's page.",
             "Search for ORD-1042, then read its JSON and its stack trace.",
+            "Open a booking with the currency EURO, and correct it with Edit and resend.",
             "Open a message of LP.STOCK and choose the EBCDIC code page 37.",
             "Move the poison message that stopped LP.ORDERS, then start the port.");
 

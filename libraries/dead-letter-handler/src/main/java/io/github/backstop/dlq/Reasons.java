@@ -13,6 +13,7 @@ import java.util.Optional;
  * Reason codes in words: why a message is on a dead-letter queue, and what helps. An MQDLH may hold an MQFB_* (C-8).
  */
 public final class Reasons {
+    private static final String WAS_FULL = " was full; check that its consumers are running, or raise MAXDEPTH";
     private static final Map<Integer, String> WORDS = Map.ofEntries(
             Map.entry(2001, "the alias points to an object that is not a valid target; correct its TARGET"),
             Map.entry(2016, "gets from the queue are disabled; ALTER it to GET(ENABLED)"),
@@ -24,7 +25,7 @@ public final class Reasons {
             Map.entry(2050, "the message's priority is invalid"),
             Map.entry(2051, "puts to the queue are disabled; ALTER it to PUT(ENABLED)"),
             Map.entry(2052, "the queue was deleted"),
-            Map.entry(2053, "the queue was full; check that its consumers are running, or raise MAXDEPTH"),
+            Map.entry(2053, "the queue" + WAS_FULL),
             Map.entry(2056, "there was no disk space left for the queue"),
             Map.entry(2057, "the queue's type does not allow this put"),
             Map.entry(2058, "the queue manager name is invalid or unknown"),
@@ -92,6 +93,11 @@ public final class Reasons {
     public static String name(int reason) {
         return ReasonCode.of(reason).map(ReasonCode::mqName)
                 .or(() -> ClientConstants.reasonName(reason)).orElseGet(() -> Feedback.nameOf(reason));
+    }
+
+    /** Names a full queue. Wrong names can be countless, and each text is a cause of its own in the console. */
+    public static String inWords(int reason, String queue) {
+        return reason == ReasonCode.Q_FULL.number() && !queue.isEmpty() ? "queue " + queue + WAS_FULL : inWords(reason);
     }
 
     /** A sentence; where there is none for it, the name. */

@@ -128,7 +128,8 @@ record BrowsedMessage(MessageName name, Letter letter, HeaderWalk walk, Map<Stri
 
     ScannedMessage summary(boolean matches, boolean unsearched) throws MQException {
         ScannedMessage.DeadLetterInfo dead = letter.header().map(header -> new ScannedMessage.DeadLetterInfo(
-                header.reason(), Reasons.name(header.reason()), Reasons.inWords(header.reason()),
+                header.reason(), Reasons.name(header.reason()),
+                Reasons.inWords(header.reason(), header.destinationQueue().strip()),
                 header.destinationQueue().strip(), header.destinationQueueManager().strip())).orElse(null);
         String fingerprint = MessageTraits.fingerprint(letter.descriptor()).text();
         return new ScannedMessage(name.toString(), name.messageId(), fingerprint,

@@ -83,7 +83,7 @@ abstract class DeadLettersContract {
         assertThat(queues.depth("DLQ")).isEqualTo(1);
 
         await().ignoreExceptions().untilAsserted(() -> assertThat(page("dead-letters/list"))
-                .as(server.output()).contains("RATES", "MQRC_Q_FULL 2053", "the queue was full", "Resend"));
+                .as(server.output()).contains("RATES", "MQRC_Q_FULL 2053", "the queue was full", "Redrive"));
         assertThat(page("dead-letters")).contains("Dead-letter queue");
         assertThat(queues.depth("DLQ")).as("there is no file with rules yet").isEqualTo(1);
 

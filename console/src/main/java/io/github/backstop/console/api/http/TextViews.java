@@ -35,7 +35,8 @@ final class TextViews {
             Optional<Instant> expires) { }
 
     public record HitRow(String id, SearchHit.Whereabouts state, String queue, String port, String job,
-            Optional<Instant> due, Optional<Instant> expires, String next, String cause) { }
+            Optional<Instant> due, Optional<Instant> expires, String next, String cause, Optional<Instant> time,
+            String correlationId) { }
 
     public record WaitingGroupRow(String id, long count, String codes, String cause, String pattern) { }
 
@@ -93,7 +94,7 @@ final class TextViews {
             return new Message("No match in what was read. The search is incomplete.");
         }
         return table(found.hits(), hit -> new HitRow(hit.id(), hit.state(), hit.queue(), hit.port(), hit.job(),
-                hit.due(), hit.expires(), hit.next(), hit.cause()));
+                hit.due(), hit.expires(), hit.next(), hit.cause(), hit.time(), hit.correlationId()));
     }
 
     /** Returns a line for each part that a search has not read, and nothing for another answer. */

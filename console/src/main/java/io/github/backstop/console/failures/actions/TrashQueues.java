@@ -102,8 +102,13 @@ final class TrashQueues {
         return trash;
     }
 
-    /** The queue manager names a managed subscription's queue, so there the backout queue stands in. */
     static String name(PortQueues port) {
+        return findName(port).orElseThrow(() -> new NoTrashException("Port " + port.port() + " has no queue after "
+                + "which to name its trash queue. Give it a backout queue, or set the system property " + QUEUE + "."));
+    }
+
+    /** The queue manager names a managed subscription's queue, so there the backout queue stands in. */
+    private static Optional<String> findName(PortQueues port) {
         Optional<String> configured = ServerProperties.ofThisServer().get(QUEUE).map(String::strip);
         if (configured.isPresent() && !configured.get().matches("[\\w./%]{1,48}")) {
             throw new PortRefusedException("The system property " + QUEUE + " must be a queue name, but is '"
@@ -111,9 +116,7 @@ final class TrashQueues {
         }
         return configured.or(() -> Stream.concat(Stream.of(port.input()), port.backout().stream()).map(QueueName::name)
                         .filter(own -> !own.isEmpty() && !SubscriptionQueues.isManaged(own)).findFirst()
-                        .map(TrashName::of))
-                .orElseThrow(() -> new NoTrashException("Port " + port.port() + " has no queue after which to name its "
-                        + "trash queue. Give it a backout queue, or set the system property " + QUEUE + "."));
+                        .map(TrashName::of));
     }
 
     /** Returns whether a console with these settings could give a trash queue that name. */
@@ -125,6 +128,17 @@ final class TrashQueues {
     private static String definition(PortQueues port, String trash) {
         return "DEFINE QLOCAL('" + trash + "')" + (port.backout().isEmpty() ? ""
                 : " with the MAXDEPTH and MAXMSGL of " + port.backout().get(0).base());
+    }
+
+    /** No job would keep a message that was moved there, so nothing would restore or purge it. */
+    void refuseAsTarget(String queue) {
+        boolean ofAPort = mayBeNamed(queue) && context.indexer().queues().stream()
+                .flatMap(failures -> failures.queue().users().stream())
+                .anyMatch(port -> !port.route().wrapped() && findName(port).filter(queue::equals).isPresent());
+        if (ofAPort) {
+            throw new PortRefusedException(queue + " is a trash queue, so no message was moved. Nothing could bring it "
+                    + "back from there. Delete the message instead, or name another queue.");
+        }
     }
 
     /** A bean would process the deleted messages, or the lists would show them. */

@@ -43,6 +43,8 @@ public final class IndexedFailedMessages implements FailedMessages {
     /** A deep or silent queue must not hold up an operator for the sake of the history. */
     private static final Duration BEFORE_AN_ACTION = Duration.ofSeconds(5);
 
+    private static final int MOST_ADVICE = 3;
+
     private final Indexer indexer;
     private final Selector selector;
     private final Searches searches;
@@ -134,6 +136,11 @@ public final class IndexedFailedMessages implements FailedMessages {
                 .orElseThrow();
         int variants = names(parts, bucket -> bucket.cause().variantId()).size();
         Cause cause = variants == 1 ? newest.cause() : newest.cause().with(Variant.NONE);
+        if (parts.stream().anyMatch(part -> part.bucket().cause().reasonCode() != newest.cause().reasonCode())) {
+            cause = cause.withoutReason();
+        }
+        cause = cause.advising(names(parts, bucket -> bucket.cause().advice()).stream().limit(MOST_ADVICE)
+                .collect(Collectors.joining("; also, ")));
         return new FailureGroup(id, cause, sum(parts, any -> true),
                 parts.stream().map(Bucket.Totals::oldest).min(Comparator.naturalOrder()).orElseThrow(), newest.time(),
                 newest.detail(), names(parts, Bucket::port), names(parts, Bucket::queue), variants,

@@ -37,7 +37,7 @@ final class InputPass extends QueuePass {
             }
             if (matches(message, hidden) || known.failures().stream().anyMatch(search.exceptions()::matchesChain)) {
                 InputPort port = ports.stream().filter(one -> one.hasFailedOn(id)).findFirst().orElse(ports.get(0));
-                found(port.hit(reader, message.name(), id, expiry(message)));
+                found(port.hit(reader, message.name(), id, expiry(message)), message, hidden);
             } else if (message.unsearched() && !hidden) {
                 leaveOut(message);
             }

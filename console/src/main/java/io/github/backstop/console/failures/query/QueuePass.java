@@ -5,6 +5,7 @@ import io.github.backstop.common.log.Counted;
 import io.github.backstop.console.failures.SearchHit;
 import io.github.backstop.fleet.queues.PortQueues;
 import io.github.backstop.fleet.queues.QueueSession;
+import io.github.backstop.port.failure.Cause;
 import io.github.backstop.port.failure.IdSearch;
 import io.github.backstop.port.management.ScannedMessage;
 import java.time.Instant;
@@ -86,9 +87,9 @@ abstract class QueuePass {
         return inMessage || search.namesByEarlierId(message) || exceptions.matches(message);
     }
 
-    void found(SearchHit hit) {
+    void found(SearchHit hit, ScannedMessage message, boolean hidden) {
         if (++hits <= MOST_HITS) {
-            search.found(hit);
+            search.found(hit.sent(time(message.time()), hidden ? "" : Cause.cut(message.correlationId())));
         }
     }
 
@@ -99,6 +100,10 @@ abstract class QueuePass {
     }
 
     static Optional<Instant> expiry(ScannedMessage message) {
-        return Optional.of(message.expiresAt()).filter(millis -> millis > 0).map(Instant::ofEpochMilli);
+        return time(message.expiresAt());
+    }
+
+    private static Optional<Instant> time(long millis) {
+        return millis > 0 ? Optional.of(Instant.ofEpochMilli(millis)) : Optional.empty();
     }
 }

@@ -46,10 +46,12 @@ final class TrashPass extends QueuePass {
             }
             String port = keeper.map(Keeper::port).orElse("");
             Privacy privacy = Privacy.ofThisServer();
-            if (matches(message, port.isEmpty() ? privacy.hidesAnyPort() : privacy.hides(port))) {
+            boolean hidden = port.isEmpty() ? privacy.hidesAnyPort() : privacy.hides(port);
+            if (matches(message, hidden)) {
                 found(new SearchHit(message.name(), Whereabouts.IN_TRASH, reader.queueManager(), queue, port,
                         keeper.map(TrashPass::next).orElse("No job is known to keep it, so it may never be purged."),
-                        keeper.map(Keeper::until), expiry(message), "", keeper.map(Keeper::job).orElse("")));
+                        keeper.map(Keeper::until), expiry(message), "", keeper.map(Keeper::job).orElse("")),
+                        message, hidden);
             } else if (message.unsearched()) {
                 leaveOut(message);
             }

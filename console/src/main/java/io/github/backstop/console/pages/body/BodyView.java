@@ -2,10 +2,13 @@
 package io.github.backstop.console.pages.body;
 
 import io.github.backstop.common.log.HexDump;
+import io.github.backstop.formats.internal.CodePages;
 import io.github.backstop.formats.internal.TextCut;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 
 /**
@@ -19,9 +22,8 @@ public record BodyView(String mode, List<String> modes, String charset, List<Tok
     /** How much of a body a page reads unless it is asked for more. */
     public static final int PREVIEW_BYTES = 65_536;
 
-    private static final List<String> CODE_PAGES = List.of("UTF-8", "UTF-16BE", "UTF-16LE", "ISO-8859-1",
-            "windows-1250", "windows-1251", "windows-1252", "IBM850", "IBM037", "IBM273", "IBM277", "IBM278", "IBM280",
-            "IBM284", "IBM285", "IBM297", "IBM500", "IBM1047", "IBM01140", "x-IBM930", "Shift_JIS", "GB18030");
+    private static final List<Integer> CCSIDS = List.of(1208, 1201, 1202, 819, 1250, 1251, 1252, 850, 37, 273, 277, 278,
+            280, 284, 285, 297, 500, 1047, 1140, 930, 943, 1392);
 
     /** An empty mode picks the most readable one. */
     public static BodyView of(byte[] bytes, boolean whole, String charsetName, String mode) {
@@ -41,8 +43,17 @@ public record BodyView(String mode, List<String> modes, String charset, List<Tok
                 : new BodyView("formatted", modes, "", formatted);
     }
 
-    public List<String> codePages() {
-        return Stream.concat(CODE_PAGES.stream(), Stream.of(charset)).distinct().filter(Charset::isSupported).toList();
+    /** Returns the label of each code page to choose from, by Java's name. */
+    public Map<String, String> codePages() {
+        Map<String, String> labels = new LinkedHashMap<>();
+        for (int ccsid : CCSIDS) {
+            if (Charset.isSupported(CodePages.charsetName(ccsid))) {
+                String name = Charset.forName(CodePages.charsetName(ccsid)).name();
+                labels.put(name, ccsid + " (" + name + ")");
+            }
+        }
+        labels.putIfAbsent(charset, charset);
+        return labels;
     }
 
     private static List<Token> layout(String text) {

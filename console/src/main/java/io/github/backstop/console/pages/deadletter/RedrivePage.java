@@ -20,10 +20,10 @@ public record RedrivePage(Visit visit, String state, int seen, int matched, int 
 
     public String title() {
         return switch (state) {
-            case "RUNNING" -> "Resending dead letters";
-            case "CANCELLED" -> "Resend cancelled";
-            case "FAILED" -> "Resend interrupted. No message was lost";
-            default -> "Resend finished";
+            case "RUNNING" -> "Redriving dead letters";
+            case "CANCELLED" -> "Redrive cancelled";
+            case "FAILED" -> "Redrive interrupted. No message was lost";
+            default -> "Redrive finished";
         };
     }
 }

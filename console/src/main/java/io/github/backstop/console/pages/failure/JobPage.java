@@ -8,6 +8,7 @@ import io.github.backstop.console.pages.html.Format;
 import io.github.backstop.console.pages.html.Link;
 import io.github.backstop.console.pages.html.Visit;
 import io.github.backstop.console.security.PortRoles;
+import io.github.backstop.fleet.journal.JournalEntry;
 import io.github.backstop.fleet.member.Fleet;
 import io.github.backstop.fleet.ports.PortStory;
 import io.github.backstop.fleet.queues.Action;
@@ -23,8 +24,11 @@ import java.util.Optional;
  * A bulk job in words.
  *
  * @param newFailures on the ports of a resend; empty for other jobs and in the list
+ * @param handledMessages the audit of its last messages
+ * @param toRepeat    of an undo: its delete, if that still has messages in the trash
  */
-public record JobPage(Visit visit, JobStatus status, List<NewFailures> newFailures, Map<String, String> targetNames) {
+public record JobPage(Visit visit, JobStatus status, List<NewFailures> newFailures, Map<String, String> targetNames,
+        List<JournalEntry> handledMessages, Optional<JobStatus> toRepeat) {
 
     private static final Duration WATCH_AFTER_RESEND = Duration.ofMinutes(5);
 
@@ -35,10 +39,11 @@ public record JobPage(Visit visit, JobStatus status, List<NewFailures> newFailur
      */
     public record NewFailures(String port, long count, String href) { }
 
-    static JobPage withNewFailures(Visit visit, JobStatus status, FailedMessages messages, Fleet fleet) {
+    static JobPage withNewFailures(Visit visit, JobStatus status, FailedMessages messages, Fleet fleet,
+            List<JournalEntry> handled, Optional<JobStatus> toRepeat) {
         return new JobPage(visit, status, watchedPorts(visit, status).stream()
                 .flatMap(port -> failedSince(status.started(), port, visit, messages).stream()).toList(),
-                TargetNames.of(status.targets().keySet(), fleet));
+                TargetNames.of(status.targets().keySet(), fleet), handled, toRepeat);
     }
 
     public String title() {
@@ -50,6 +55,15 @@ public record JobPage(Visit visit, JobStatus status, List<NewFailures> newFailur
     /** Returns the known ports of its messages, or the port through which it redrives. */
     public List<String> ports() {
         return status.ports().stream().filter(port -> !port.isEmpty()).toList();
+    }
+
+    public String shortId() {
+        return status.id().split("-", 2)[0];
+    }
+
+    /** Returns how many messages an undo that has ended has not brought back, and that may be in the trash. */
+    public int leftInTrash() {
+        return status.action() == Action.UNDO && !mayCancel() ? status.total() - status.done() - status.gone() : 0;
     }
 
     public boolean isRedrive() {
@@ -70,7 +84,9 @@ public record JobPage(Visit visit, JobStatus status, List<NewFailures> newFailur
 
     public String state() {
         String state = Format.label(status.state().name());
-        if (status.refused() > 0) {
+        if (!status.undoneBy().isEmpty()) {
+            return state + (status.undoUntil().isPresent() ? ", not wholly undone" : ", undone");
+        } else if (status.refused() > 0) {
             return state + ", " + Format.number(status.refused()) + " refused";
         } else if (status.state() == JobState.DONE && status.failedAgain() > 0) {
             return state + ", " + Format.number(status.failedAgain()) + " failed again";

@@ -7,6 +7,8 @@ import io.github.backstop.console.failures.FailedMessages;
 import io.github.backstop.console.failures.FailureGroup;
 import io.github.backstop.console.failures.JobPlan;
 import io.github.backstop.console.failures.JobRequest;
+import io.github.backstop.console.failures.JobState;
+import io.github.backstop.console.failures.JobStatus;
 import io.github.backstop.console.failures.RecentJobs;
 import io.github.backstop.console.failures.Requester;
 import io.github.backstop.console.failures.Selection;
@@ -15,6 +17,7 @@ import io.github.backstop.console.pages.html.Link;
 import io.github.backstop.console.pages.html.View;
 import io.github.backstop.console.pages.html.ViewServlet;
 import io.github.backstop.console.pages.html.Visit;
+import io.github.backstop.fleet.journal.Journal;
 import io.github.backstop.fleet.member.Fleet;
 import io.github.backstop.fleet.queues.Action;
 import jakarta.inject.Inject;
@@ -36,6 +39,8 @@ public class JobsServlet extends ViewServlet {
 
     @Inject transient BulkJobs jobs;
     @Inject transient FailedMessages messages;
+    @Inject transient Journal journal;
+    private final transient JobMessages handled = new JobMessages();
     @Inject
     transient Fleet fleet;
 
@@ -59,16 +64,25 @@ public class JobsServlet extends ViewServlet {
     protected View view(Visit visit) {
         return switch (visit.link().path()) {
             case "confirm" -> new View("job/confirm", confirmation(visit));
-            case "job" -> new View("job/page",
-                    JobPage.withNewFailures(visit, jobs.status(visit.get("id")), messages, fleet));
+            case "job" -> new View("job/page", job(visit, jobs.status(visit.get("id"))));
             default -> new View("job/list", recent(visit));
         };
     }
 
+    private JobPage job(Visit visit, JobStatus status) {
+        Optional<JobStatus> toRepeat = Optional.empty();
+        if (status.action() == Action.UNDO && status.state() != JobState.RUNNING && !status.complete()) {
+            toRepeat = jobs.recent().jobs().stream().filter(job -> job.undoneBy().equals(status.id())).findFirst()
+                    .filter(delete -> delete.undoUntil().isPresent());
+        }
+        return JobPage.withNewFailures(visit, status, messages, fleet, handled.of(status, journal), toRepeat);
+    }
+
     private Recent recent(Visit visit) {
         RecentJobs recent = PortGuard.visibleJobs(jobs, visit.caller());
-        return new Recent(visit, recent.jobs().stream().map(job -> new JobPage(visit, job, List.of(), Map.of()))
-                .toList(), recent.problem());
+        return new Recent(visit, recent.jobs().stream().map(job -> new JobPage(visit, job, List.of(), Map.of(),
+                recent.problem().isEmpty() ? handled.of(job, journal) : List.of(), Optional.empty())).toList(),
+                recent.problem());
     }
 
     private Confirmation confirmation(Visit visit) {

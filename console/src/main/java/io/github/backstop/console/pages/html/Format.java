@@ -49,7 +49,10 @@ public final class Format {
     public static String besideClass(String named, String chain) {
         String exception = CauseLine.exception(chain);
         String[] andMessage = exception.split(": ", 2);
-        return !named.endsWith(andMessage[0]) ? unqualified(exception) : andMessage.length == 2 ? andMessage[1] : "";
+        if (!named.endsWith(andMessage[0]) && !named.contains(andMessage[0] + " (")) {
+            return unqualified(exception);
+        }
+        return andMessage.length == 2 ? andMessage[1] : "";
     }
 
     /** Returns whether a group's example must not be taken for the text of each of its messages. */
@@ -66,6 +69,11 @@ public final class Format {
     public static String shortId(String id) {
         return id.length() <= 24 || UUID_ID.matcher(id).matches() ? id
                 : "…" + id.substring(id.length() - IdSearch.ENDING_LENGTH);
+    }
+
+    /** A binary one is padded with zeros. */
+    public static String shortCorrelation(String id) {
+        return id.startsWith("ID:") ? shortId(id.replaceFirst("(00)+$", "")) : id;
     }
 
     public static String or(String text, String ifEmpty) {

@@ -67,7 +67,8 @@ public record RowCause(List<Part> beside, List<Part> below, boolean opens) {
 
     private static List<Part> ofHealthy(PortRow row) {
         if (!row.queues().cause().isEmpty()) {
-            String share = Format.number(row.queues().causeCount()) + " of " + Format.number(row.failed());
+            String share = Format.number(row.queues().causeCount()) + " of "
+                    + Format.count(row.failed(), "failed message");
             return List.of(new Part(Format.unqualified(row.queues().cause()),
                     Link.to("failures").with("port", row.name()).href(), ""), new Part(share, "", "quiet"));
         }

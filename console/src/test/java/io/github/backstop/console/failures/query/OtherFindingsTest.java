@@ -8,14 +8,14 @@ import java.time.Instant;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** In a rolling upgrade, a server copies the rows that another release's search has stored. */
+/** A server copies the rows that another one's search has stored, perhaps before an upgrade. */
 class OtherFindingsTest {
     private static final StoredSearches.Match STORED = new StoredSearches.Match("hit",
             "IN_TRASH|QM1|ORDERS.TRASH|LP.ORDERS|It will be purged.|2027-01-08T06:00:00Z||j1|shop.NoStock|ID:01|x"
                     .replace('|', '\u001f'));
 
     @Test
-    void theStoredRowsAreReadAndWrittenAsEver() {
+    void theRowsOfEachReleaseAreRead() {
         OtherFindings findings = new OtherFindings();
 
         findings.add(STORED);
@@ -27,6 +27,12 @@ class OtherFindingsTest {
                 "shop.NoStock", "j1");
         assertThat(findings.hits()).containsExactly(hit);
         assertThat(findings.unread()).containsExactly("Cannot search STOCK.");
-        assertThat(OtherFindings.row(hit)).isEqualTo(STORED);
+
+        SearchHit sent = hit.sent(Optional.of(Instant.parse("2027-01-05T06:00:00Z")), "CART-1");
+        StoredSearches.Match current = new StoredSearches.Match("hit2",
+                "2027-01-05T06:00:00Z\u001fCART-1\u001f" + STORED.name());
+        assertThat(OtherFindings.row(sent)).isEqualTo(current);
+        findings.add(current);
+        assertThat(findings.hits()).containsExactly(sent);
     }
 }

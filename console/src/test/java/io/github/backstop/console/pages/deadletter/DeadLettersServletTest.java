@@ -41,9 +41,9 @@ class DeadLettersServletTest {
     @Test
     void thePageShowsHowFarSendingBackIs() throws Exception {
         new FakeDeadLetters().in(server, "LP");
-        assertThat(get("/dead-letters", Http.OPERATOR, "name", "LP")).contains("Resending dead letters",
-                "<b>2</b> of 4 matches resent, 1 refused", "5 read so far", "queue ORDERS: MQRC_Q_FULL 2053",
-                "cancel-redrive", "Resend matches");
+        assertThat(get("/dead-letters", Http.OPERATOR, "name", "LP")).contains("Redriving dead letters",
+                "<b>2</b> of 4 matches redriven, 1 refused", "5 read so far", "queue ORDERS: MQRC_Q_FULL 2053",
+                "cancel-redrive", "Redrive matches");
         assertThat(get("/dead-letters/state", Http.VIEWER, "name", "LP")).doesNotContain("cancel-redrive");
     }
 

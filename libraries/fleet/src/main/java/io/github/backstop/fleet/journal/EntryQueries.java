@@ -55,7 +55,7 @@ final class EntryQueries {
         StringBuilder more = new StringBuilder();
         List<Object> values = new ArrayList<>(filters.values());
         if (!query.operator().isEmpty()) {
-            more.append("(operator_name = ? or position(? in operator_name) = 1) and ");
+            more.append("(lower(operator_name) = lower(?) or position(lower(?) in lower(operator_name)) = 1) and ");
             Collections.addAll(values, query.operator(), query.operator() + " at ");
         }
         query.from().ifPresent(time -> {

@@ -19,6 +19,8 @@ public record Cause(String exceptionClass, String frame, int reasonCode, String 
     public static final Cause UNKNOWN = new Cause("", "", 0, "", "");
 
     private static final int MAX_TEXT = 300;
+    /** MQFB_APPL_FIRST, whose name tells a reader nothing. */
+    private static final int MOVED_ON_PURPOSE = 65_536;
 
     public Cause(String exceptionClass, String frame, int reasonCode, String reason, String advice) {
         this(exceptionClass, frame, reasonCode, reason, advice, Variant.NONE);
@@ -48,9 +50,22 @@ public record Cause(String exceptionClass, String frame, int reasonCode, String 
         return new Cause(exceptionClass, frame, reasonCode, reason, advice, other);
     }
 
-    /** Returns the id of all variants together, which is the same on every server and after a restart. */
+    /** Returns what the bean's failure alone says. */
+    public Cause withoutReason() {
+        return new Cause(exceptionClass, frame, 0, "", "", variant);
+    }
+
+    public Cause advising(String text) {
+        return new Cause(exceptionClass, frame, reasonCode, reason, text, variant);
+    }
+
+    /**
+     * Returns the id of all variants together, which is the same on every server and after a restart. One exception is
+     * one group, on whichever queue its messages have ended.
+     */
     public String groupId() {
-        return isKnown() ? hash(exceptionClass + '\n' + frame + '\n' + reasonCode) : "unknown";
+        return isKnown() ? hash(exceptionClass + '\n' + frame + '\n' + (exceptionClass.isEmpty() ? reasonCode : 0))
+                : "unknown";
     }
 
     /** Returns the id of this variant alone. It selects messages wherever a group's id does. */
@@ -77,9 +92,13 @@ public record Cause(String exceptionClass, String frame, int reasonCode, String 
     }
 
     public String title() {
+        String thrown = exceptionClass.equals(FailureCause.NONE.text())
+                ? exceptionClass + " (rolled back, usually by setRollbackOnly())" : exceptionClass;
         if (reason.isEmpty()) {
-            return isKnown() ? exceptionClass : "Cause not known";
+            return isKnown() ? thrown : "Cause not known";
+        } else if (reasonCode == MOVED_ON_PURPOSE) {
+            return thrown.isEmpty() ? "Moved by an operator or an application (" + reasonCode + ")" : thrown;
         }
-        return reason + " (" + reasonCode + ")" + (exceptionClass.isEmpty() ? "" : " after " + exceptionClass);
+        return reason + " (" + reasonCode + ")" + (thrown.isEmpty() ? "" : " after " + thrown);
     }
 }

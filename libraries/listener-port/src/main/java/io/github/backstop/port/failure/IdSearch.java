@@ -17,8 +17,9 @@ public final class IdSearch {
     /** A shorter part of an id would match by chance, or match the padding. */
     private static final int SHORTEST_OWN = 16;
     private static final Pattern MQ_ID = Pattern.compile("(?i)ID:[0-9a-f]{48}");
-    /** With or without its prefix, and the qualifier that tells apart messages with one MsgId. */
-    private static final Pattern MQ_SPELLING = Pattern.compile("(?i)(?:ID:)?([0-9a-f]{48})(-[0-9a-f]{12})?");
+    /** As JMS or MQ's tools write it, and with or without the qualifier that tells apart messages with one MsgId. */
+    private static final Pattern MQ_SPELLING =
+            Pattern.compile("(?i)(?:ID:|0x|X')?([0-9a-f]{48})(?:(-[0-9a-f]{12})|')?");
     private static final Pattern ENDING = Pattern.compile("(?:…|\\.{3})?(\\S{" + ENDING_LENGTH + "})");
     /** "AMQ ", and on z/OS "CSQ ". */
     private static final Pattern GENERATED = Pattern.compile("414d5120|c3e2d840");
@@ -62,7 +63,7 @@ public final class IdSearch {
 
     private static boolean matchesStart(String id, String text) {
         String whole = plain(id);
-        String wanted = plain(text.strip());
+        String wanted = plain(hasQualifier(text) ? text.strip() : whole(text));
         return wanted.length() > SHARED_START ? whole.startsWith(wanted) : !whole.isEmpty() && whole.equals(wanted);
     }
 

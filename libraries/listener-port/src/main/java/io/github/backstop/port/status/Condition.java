@@ -7,31 +7,35 @@ import java.util.stream.Stream;
 
 /** What a port is doing, as every view shows it. Those that most need attention come first. */
 public enum Condition {
-    /** No server runs it. Only a console knows that. */
-    MISSING,
-    /** No server runs it, because an adapter has not accepted its bean. Only a console knows that. */
-    REFUSED,
-    /** It is started and cannot deliver. */
-    STALLED,
-    STOPPED,
-    HALF_OPEN,
-    /** It waits for an outage to end. */
-    PAUSED,
-    /** It cannot read its queue, and tries again. */
-    RECOVERING,
-    /** The whole port waits at a failed message. */
-    RETRYING,
-    STARTING,
-    STOPPING,
-    /** Messages wait, or deliveries run, with no commit. Only a console knows that, as it sees all servers. */
-    NOT_FLOWING,
-    /** It delivers, but has a problem such as a hung delivery. */
-    PROBLEM,
-    /** It delivers, but some messages keep failing and will be moved. */
-    FAILING,
-    STARTED,
-    /** Another consumer has its queue to itself. */
-    STANDBY;
+    /** Only a console knows that. */
+    MISSING("It is expected, but no server runs it."),
+    /** Only a console knows that. */
+    REFUSED("No server runs it, because an adapter has refused its bean."),
+    STALLED("It is started, but cannot deliver."),
+    STOPPED("It takes no messages until it is started."),
+    HALF_OPEN("It has stopped, and tries one message to see whether it can go on."),
+    PAUSED("It waits for an outage to end, and resumes by itself."),
+    RECOVERING("It cannot read its queue or is checking for an outage, and keeps trying."),
+    RETRYING("It retries a failed message, and the others wait behind that one."),
+    STARTING("It is connecting to its queue."),
+    STOPPING("It finishes its deliveries, and takes no new messages."),
+    /** Only a console knows that. */
+    NOT_FLOWING("It is started and has messages, but commits none."),
+    PROBLEM("It delivers, but has a problem such as a hung delivery."),
+    FAILING("It delivers, but some messages keep failing and will be moved."),
+    STARTED("It delivers messages."),
+    STANDBY("It waits while another consumer has its queue to itself.");
+
+    private final String meaning;
+
+    Condition(String meaning) {
+        this.meaning = meaning;
+    }
+
+    /** Returns one sentence about any port in this condition. */
+    public String meaning() {
+        return meaning;
+    }
 
     /** Returns empty for a name that this release does not know. */
     public static Optional<Condition> named(String nameOrLabel) {
