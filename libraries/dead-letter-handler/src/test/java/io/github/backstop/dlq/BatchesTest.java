@@ -20,6 +20,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The tools read ahead, and share a unit of work among several messages. */
@@ -83,6 +84,24 @@ class BatchesTest {
 
         assertThat(numbersOn("PARKED")).isEqualTo(range(0, MANY));
         assertThat(numbersOn("ORDERS")).isEqualTo(range(0, MANY));
+    }
+
+    /** A stopped port may read FROM, and the command cannot see that. */
+    @ParameterizedTest
+    @CsvSource({"FROM, '', false, 10", "FROM, BOQNAME(PARKED), false, 10", "FROM, BOQNAME(FROM), false, 2",
+        "FROM, BOQNAME(FROM.ALIAS), false, 2", "DLQ, '', false, 2", "FROM, '', true, 2"})
+    void onlyFailedMessagesShareAUnitOfWork(String source, String ofTarget, boolean dead, int commits)
+            throws Exception {
+        site.mqsc("DEFINE QLOCAL(FROM)\nDEFINE QALIAS(FROM.ALIAS) TARGET(FROM)\nALTER QLOCAL(ORDERS) " + ofTarget);
+        Dead.putAll(site.operator(), source, range(0, 10).stream().map(number -> Dead.to("ORDERS").text("#" + number)
+                .with(message -> message.format = dead ? message.format : CMQC.MQFMT_NONE)).toList());
+        site.queueManager().recorder().start();
+
+        work("move", source, "ORDERS", 0, "");
+
+        assertThat(site.queueManager().recorder().calls()).filteredOn(call -> call.verb().name().equals("MQCMIT"))
+                .hasSize(commits);
+        assertThat(numbersOn("ORDERS")).isEqualTo(range(0, 10));
     }
 
     @Test

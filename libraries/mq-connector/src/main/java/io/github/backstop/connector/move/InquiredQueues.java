@@ -21,7 +21,12 @@ final class InquiredQueues implements AutoCloseable {
      * @param name of the queue itself, and not of its alias
      * @param room how many more messages it takes
      */
-    record Attributes(String name, boolean hasBackoutRule, int consumers, int room, int longestMessage) {
+    record Attributes(String name, int backoutThreshold, String backoutQueue, int consumers, int room,
+            int longestMessage) {
+
+        boolean hasBackoutRule() {
+            return backoutThreshold > 0 || !backoutQueue.isEmpty();
+        }
     }
 
     private record Open(String name, MQQueue handle) {
@@ -56,8 +61,8 @@ final class InquiredQueues implements AutoCloseable {
             queues.put(key, Optional.empty());
             return unanswered(e);
         }
-        boolean hasBackoutQueue = !new String(backoutQueue, StandardCharsets.ISO_8859_1).trim().isEmpty();
-        return Optional.of(new Attributes(open.name(), numbers[0] > 0 || hasBackoutQueue, numbers[1],
+        return Optional.of(new Attributes(open.name(), numbers[0],
+                new String(backoutQueue, StandardCharsets.ISO_8859_1).trim(), numbers[1],
                 numbers[2] == CMQC.MQQA_PUT_INHIBITED ? 0 : numbers[3] - numbers[4], numbers[5]));
     }
 
