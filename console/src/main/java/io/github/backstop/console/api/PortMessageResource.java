@@ -23,7 +23,6 @@ import io.github.backstop.fleet.journal.OperatorAction;
 import io.github.backstop.fleet.member.Fleet;
 import io.github.backstop.fleet.ports.MemberView;
 import io.github.backstop.fleet.ports.Ports;
-import io.github.backstop.fleet.queues.PortResend;
 import io.github.backstop.port.failure.IdSearch;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -41,8 +40,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.Optional;
-import java.util.function.UnaryOperator;
-import javax.management.MBeanServer;
 import javax.management.openmbean.CompositeData;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
@@ -57,8 +54,7 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 public class PortMessageResource {
 
     private static final String MESSAGE = ConsoleApi.PORT + "/messages/" + ConsoleApi.MESSAGE_ID;
-    private static final Map<String, String> PARTICIPLES =
-            Map.of("move", "moved", "skip", "skipped", "resend", "resent");
+    private static final Map<String, String> PARTICIPLES = Map.of("move", "moved", "skip", "skipped");
 
     @Inject
     private Ports ports;
@@ -70,8 +66,6 @@ public class PortMessageResource {
     private Journal journal;
     @Inject
     private FailedMessages failed;
-    @Inject
-    private MBeanServer server;
     @Inject
     private HttpServletRequest request;
 
@@ -147,9 +141,9 @@ public class PortMessageResource {
             @Parameter(description = JobResource.PERMANENTLY)
             @QueryParam("permanently") @Accepts(ValueRule.FLAG) @DefaultValue("false") Boolean permanently) {
         String messageId = MessageIds.of(id);
-        String where = place.isBlank() ? "" : " (" + place + ")";
         joinHistoriesOn(place);
-        Response answer = DeleteAnswer.of(new PortAudit(request, port, "delete of message " + messageId + where),
+        Response answer = DeleteAnswer.of(
+                new PortAudit(request, port, "delete of message " + messageId + where(place)),
                 () -> jobs.deleteOfPort(port, place, messageId, permanently, ConsoleApi.requester(request)),
                 job -> "message " + messageId + " was deleted" + (permanently ? " permanently" : ""));
         if (isInput(place)) {
@@ -165,14 +159,16 @@ public class PortMessageResource {
             @QueryParam("place") @Accepts(ValueRule.PLACE) @DefaultValue("") String place) {
         String messageId = MessageIds.of(id);
         joinHistoriesOn(place);
-        return act("resend", port, messageId, place,
-                operator -> new PortResend(server, journal).resend(port, place, messageId, operator));
+        return new PortAudit(request, port, "resend of message " + messageId + where(place))
+                .run(operator -> jobs.resendOfPort(port, place, messageId, ConsoleApi.requester(request)));
     }
 
     private Message handle(String verb, String port, String id, String place) {
         String messageId = MessageIds.of(id);
-        Message done = act(verb, port, messageId, place,
-                operator -> ports.handle(port, verb, place, messageId, operator));
+        Message done = new PortAudit(request, port, verb + " of message " + messageId + where(place)).run(operator ->
+                new Announcement(journal, new OperatorAction(operator, port, "", PARTICIPLES.get(verb) + where(place),
+                        List.of(IdSearch.whole(messageId))))
+                        .around(() -> ports.handle(port, verb, place, messageId, operator)));
         if (isInput(place)) {
             new RetryingMessages(fleet).removed(port, messageId);
         }
@@ -189,11 +185,8 @@ public class PortMessageResource {
         return place.isBlank() || place.strip().equalsIgnoreCase("INPUT");
     }
 
-    private Message act(String verb, String port, String messageId, String place, UnaryOperator<String> action) {
-        String where = place.isBlank() ? "" : " (" + place + ")";
-        return new PortAudit(request, port, verb + " of message " + messageId + where).run(operator ->
-                new Announcement(journal, new OperatorAction(operator, port, "", PARTICIPLES.get(verb) + where,
-                        List.of(IdSearch.whole(messageId)))).around(() -> action.apply(operator)));
+    private static String where(String place) {
+        return place.isBlank() ? "" : " (" + place + ")";
     }
 
     private Optional<LastFailure> failure(String port, String messageId) {

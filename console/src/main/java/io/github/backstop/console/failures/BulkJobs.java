@@ -35,6 +35,12 @@ public interface BulkJobs {
     /** The same for the first messages of any queue, or for the one with an id. */
     JobStatus deleteFromQueue(QueueRange range, boolean permanently, Requester requester);
 
+    /** As {@link #deleteOfPort}, but returns the message to the port's queue, if that is its origin. Says so. */
+    String resendOfPort(String port, String place, String messageId, Requester requester);
+
+    /** As {@link #deleteFromQueue}, but moves the messages unchanged. A range may lose some to consumers. */
+    JobStatus moveFromQueue(QueueRange range, String target, Requester requester);
+
     /** Refuses work on a trash queue that would reach a message which no job of this journal keeps there. */
     void requireOwnTrash(QueueRange range);
 

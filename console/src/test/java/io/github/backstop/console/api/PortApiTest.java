@@ -167,12 +167,12 @@ class PortApiTest {
 
         assertThat(post("/ports/lp/orders/messages/ID:4711/move").body)
                 .hasToString("{\"message\":\"message ID:4711 was handled\"}");
-        Http http = Http.post("/api", "/ports/lp/orders/messages/ID:4711/resend").parameter("place", "BACKOUT")
+        Http http = Http.post("/api", "/ports/lp/orders/messages/ID:4711/skip").parameter("place", "INPUT")
                 .as(Http.OPERATOR);
         API.send(http);
 
         assertThat(orders.asked).containsExactly("handleMessage[move, , ID:4711, alice at 192.0.2.7]",
-                "handleMessage[resend, BACKOUT, ID:4711, alice at 192.0.2.7]");
+                "handleMessage[skip, INPUT, ID:4711, alice at 192.0.2.7]");
     }
 
     @Test

@@ -16,12 +16,11 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** What the audit has at the moment when an action outside a job reaches its port, and what it has afterwards. */
+/** What the audit has at the moment when an action on named messages reaches its port, and what it has afterwards. */
 @Tag("slow")
 class AuditFirstTest extends Incident {
     private static final Set<String> CHANGES =
-            Set.of("handleMessage", "resendMessage", "redrive", "workOn", "workOnListed", "editAndKeep",
-                    "transferAll");
+            Set.of("handleMessage", "resendMessage", "redrive", "workOn", "editAndKeep", "transferAll");
 
     private final List<String> announced = new CopyOnWriteArrayList<>();
     private volatile Runnable afterAnnouncement = () -> { };
@@ -31,7 +30,7 @@ class AuditFirstTest extends Incident {
     @BeforeEach
     void twoBackedOutAndOneDead() throws Exception {
         stoppedPort("ORDERS");
-        sender.put("BOQ", 2, i -> Sender.jms("ORDERS", "", "order " + i));
+        putFailed("ORDERS", "BOQ", 2, i -> "order " + i);
         sender.put("DLQ", Sender.dead(2053, "ORDERS", "", 0, Sender.text("letter")));
         rows = list(MessageQuery.ALL);
         console = new TestServer(WatchedCalls.of(operation -> {
@@ -76,7 +75,7 @@ class AuditFirstTest extends Incident {
 
         assertThat(announced).isEqualTo(ids);
         assertThat(audited("about to be ")).isEmpty();
-        assertThat(audited("refused or interrupted")).containsExactly(ids.get(2));
+        assertThat(audited("moved from")).isEmpty();
     }
 
     @Test
@@ -89,7 +88,7 @@ class AuditFirstTest extends Incident {
                 .contains("move of queue BOQ: 2 messages");
 
         assertThat(bodies("BOQ")).containsExactly("urgent");
-        assertThat(audited("move of queue BOQ")).containsExactlyInAnyOrderElementsOf(announced);
+        assertThat(audited("moved from BOQ to OTHER")).containsExactlyInAnyOrderElementsOf(announced);
     }
 
     private List<String> audited(String start) {

@@ -64,6 +64,20 @@ class BatchedJobsTest extends Incident {
                 .hasSize(commits);
     }
 
+    /** A stopped port of a server with another journal may read OTHER. No list has shown BOQ yet. */
+    @ParameterizedTest
+    @CsvSource({"OTHER, 20", "BOQ, 2", "DLQ, 2"})
+    void onlyAQueueOfFailedMessagesIsMovedInBatches(String source, int commits) throws Exception {
+        sender.put(source, 20, i -> Sender.text("order " + i));
+        queueManager.recorder().start();
+
+        assertThat(jobs.moveFromQueue(new QueueRange("LP.ORDERS", source, "", 0), "REFUNDS", OPERATOR).done())
+                .isEqualTo(20);
+
+        assertThat(queueManager.recorder().calls()).filteredOn(call -> call.verb().name().equals("MQCMIT"))
+                .hasSize(commits + 2); // each of two disconnects commits too
+    }
+
     @Test
     void aCallEndsAtARefusalAndARepeatedOneTellsWhatItHadMoved() throws Exception {
         sender.put("BOQ", 12, i -> Sender.withSharedId(Sender.text("order " + i)));

@@ -8,7 +8,6 @@ import com.ibm.mq.MQMessage;
 import io.github.backstop.fleet.ports.PortRefusedException;
 import io.github.backstop.fleet.queues.Action;
 import io.github.backstop.fleet.queues.PortDirectory;
-import io.github.backstop.fleet.queues.PortResend;
 import io.github.backstop.port.management.ListenerPortMXBean;
 import io.github.backstop.ra.server.Ports;
 import jakarta.jms.TextMessage;
@@ -242,7 +241,7 @@ class OriginHistoriesTest extends Incident {
             try {
                 switch (route) {
                     case JOB -> run(request(Action.RESEND, ids(List.of(row)), ""));
-                    case PORT -> new PortResend(MBEANS, journal).resend(port, "BACKOUT", row.id(), "olga");
+                    case PORT -> jobs.resendOfPort(port, "BACKOUT", row.id(), OPERATOR);
                     case JMX -> new PortDirectory(MBEANS).port(port)
                             .handleMessage("resend", "BACKOUT", row.id(), "olga");
                 }

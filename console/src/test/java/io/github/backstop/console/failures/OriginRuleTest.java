@@ -9,7 +9,6 @@ import static org.awaitility.Awaitility.await;
 import com.ibm.mq.MQMessage;
 import io.github.backstop.fleet.queues.Action;
 import io.github.backstop.fleet.queues.PortDirectory;
-import io.github.backstop.fleet.queues.PortResend;
 import io.github.backstop.ra.server.Ports;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -38,7 +37,7 @@ class OriginRuleTest extends Incident {
     }
 
     private void resendThrough(String port, FailedMessage row) {
-        new PortResend(MBEANS, journal).resend(port, "BACKOUT", row.id(), "olga");
+        jobs.resendOfPort(port, "BACKOUT", row.id(), OPERATOR);
     }
 
     private static MQMessage publication(String format, int length) {

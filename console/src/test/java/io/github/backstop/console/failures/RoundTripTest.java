@@ -16,7 +16,6 @@ import io.github.backstop.console.failures.RoundTrip.Route;
 import io.github.backstop.console.failures.RoundTrip.Source;
 import io.github.backstop.fleet.ports.PortRefusedException;
 import io.github.backstop.fleet.queues.Action;
-import io.github.backstop.fleet.queues.PortResend;
 import io.github.backstop.port.management.ListenerPortMXBean;
 import io.github.backstop.qmgr.QueuedMessage;
 import io.github.backstop.ra.BackstopActivationSpec;
@@ -236,12 +235,11 @@ class RoundTripTest extends Incident {
             assertThat(run(request(Action.RESEND, ids(List.of(row)), "")).note()).isEmpty();
             return;
         }
-        PortResend resends = new PortResend(MBEANS, journal);
         String place = row.deadLetter() ? "DEAD_LETTER" : "BACKOUT";
         try {
-            resends.resend(other.port(), place, row.id(), "olga");
+            jobs.resendOfPort(other.port(), place, row.id(), OPERATOR);
         } catch (PortRefusedException notItsOwn) {
-            resends.resend("LP.RATES", place, row.id(), "olga");
+            jobs.resendOfPort("LP.RATES", place, row.id(), OPERATOR);
         }
     }
 

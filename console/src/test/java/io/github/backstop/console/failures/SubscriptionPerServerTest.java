@@ -10,7 +10,6 @@ import io.github.backstop.fleet.journal.JournalEntries;
 import io.github.backstop.fleet.journal.MessageKey;
 import io.github.backstop.fleet.queues.Action;
 import io.github.backstop.fleet.queues.PortDirectory;
-import io.github.backstop.fleet.queues.PortResend;
 import io.github.backstop.port.failure.FailureCause;
 import io.github.backstop.ra.server.Ports;
 import java.time.Clock;
@@ -53,7 +52,7 @@ class SubscriptionPerServerTest extends Incident {
     }
 
     private void resendThroughPort() {
-        new PortResend(MBEANS, journal).resend(PORT, "BACKOUT", list(MessageQuery.ALL).get(0).id(), "olga");
+        jobs.resendOfPort(PORT, "BACKOUT", list(MessageQuery.ALL).get(0).id(), OPERATOR);
     }
 
     @Test

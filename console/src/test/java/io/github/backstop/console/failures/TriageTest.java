@@ -15,7 +15,6 @@ import io.github.backstop.fleet.journal.MessageKey;
 import io.github.backstop.fleet.ports.DeliveryFigures;
 import io.github.backstop.fleet.ports.Ports;
 import io.github.backstop.fleet.queues.MessageContent;
-import io.github.backstop.fleet.queues.PortResend;
 import io.github.backstop.port.failure.FailureCause;
 import io.github.backstop.port.failure.Variant;
 import io.github.backstop.port.management.ListenerPortMXBean;
@@ -54,16 +53,15 @@ class TriageTest extends Incident {
         sender.put("REFUNDS", Sender.text("no JMS header names its origin"));
         awaitDepth("SHARED", 1);
         FailedMessage row = list(MessageQuery.ALL).get(0);
-        PortResend resends = new PortResend(MBEANS, journal);
         fixed = true;
 
         assertThat(refunds.readMessage("BACKOUT", row.id(), 0).getHeaders()).containsKey("MQMD.Report")
                 .isEqualTo(contents.read(row.id(), 0, VIEWER).content().headers().stream()
                         .collect(Collectors.toMap(MessageContent.Header::name, MessageContent.Header::value)));
         assertThat(row.resendTarget()).isEqualTo("REFUNDS");
-        assertThatThrownBy(() -> resends.resend("LP.RETURNS", "BACKOUT", row.id(), "olga"))
+        assertThatThrownBy(() -> jobs.resendOfPort("LP.RETURNS", "BACKOUT", row.id(), OPERATOR))
                 .hasMessageContaining("it was sent to queue REFUNDS, not to RETURNS");
-        assertThat(resends.resend("LP.REFUNDS", "BACKOUT", row.id(), "olga")).contains("to queue REFUNDS");
+        assertThat(jobs.resendOfPort("LP.REFUNDS", "BACKOUT", row.id(), OPERATOR)).contains("to queue REFUNDS");
         await().until(processed::size, count -> count == 1);
     }
 

@@ -8,7 +8,6 @@ import static org.awaitility.Awaitility.await;
 import io.github.backstop.fleet.journal.JournalEntries;
 import io.github.backstop.fleet.ports.PortRefusedException;
 import io.github.backstop.fleet.queues.Action;
-import io.github.backstop.fleet.queues.PortResend;
 import io.github.backstop.port.failure.FailureCause;
 import io.github.backstop.port.management.ListenerPortMXBean;
 import io.github.backstop.ra.server.Ports;
@@ -33,7 +32,7 @@ class UncertainOriginTest extends Incident {
     }
 
     private void assertPortRefuses(String port, FailedMessage row, String text) {
-        assertThatThrownBy(() -> new PortResend(MBEANS, journal).resend(port, "BACKOUT", row.id(), "olga"))
+        assertThatThrownBy(() -> jobs.resendOfPort(port, "BACKOUT", row.id(), OPERATOR))
                 .hasMessageContaining(text);
     }
 
@@ -87,7 +86,8 @@ class UncertainOriginTest extends Incident {
         assertThatThrownBy(() -> run(RESEND_ALL)).hasMessageContaining("LP.NEWS (topic NEWS), LP.ORDERS (ORDERS)");
         assertThatThrownBy(() -> run(resendTo("LP.NEWS", EVERYTHING))).hasMessageContaining("cannot take 2");
         assertPortRefuses("LP.ORDERS", rows.get(1), "LP.NEWS");
-        new PortResend(MBEANS, journal).resend("LP.ORDERS", "BACKOUT", rows.get(0).id(), "olga");
+        assertPortRefuses("LP.ORDERS", rows.get(0), "only its jms.Dst names ORDERS");
+        run(resendTo("LP.ORDERS", ids(rows.subList(0, 1))));
         assertThat(bodies("ORDERS")).containsExactly("order");
     }
 

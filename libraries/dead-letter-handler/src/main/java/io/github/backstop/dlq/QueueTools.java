@@ -17,7 +17,6 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 
 /** What operators do with messages of a backout or dead-letter queue. Not thread safe. */
 final class QueueTools {
@@ -81,12 +80,12 @@ final class QueueTools {
         }
     }
 
-    int move(String target, Predicate<String> allowed) throws MQException {
-        return take(Optional.of(Target.local(target)), allowed, moved -> { });
+    int move(String target) throws MQException {
+        return take(Optional.of(Target.local(target)), moved -> { });
     }
 
-    int delete(Predicate<String> allowed, Consumer<Letter> deleted) throws MQException {
-        return take(Optional.empty(), allowed, deleted);
+    int delete(Consumer<Letter> deleted) throws MQException {
+        return take(Optional.empty(), deleted);
     }
 
     /** All messages of a file; one that is refused ends it. */
@@ -128,7 +127,7 @@ final class QueueTools {
     }
 
     /** @param target empty for a delete */
-    private int take(Optional<Target> target, Predicate<String> allowed, Consumer<Letter> taken) throws MQException {
+    private int take(Optional<Target> target, Consumer<Letter> taken) throws MQException {
         try (DeadLetterQueue letters = DeadLetterQueue.open(manager, queue, DeadLetterQueue.SHARED)) {
             int there = letters.depth();
             AtomicInteger count = new AtomicInteger();
@@ -136,8 +135,6 @@ final class QueueTools {
                 Letter letter = next(letters, DeadLetterQueue.HEAD).orElse(null);
                 if (letter == null) {
                     break;
-                } else if (!allowed.test(letter.messageId())) {
-                    continue;
                 }
                 letters.schedule(target, true, NEVER, outcome -> count(letter, outcome, count, taken));
                 if (messageId.isPresent()) {

@@ -59,13 +59,11 @@ class ManagedDeadLettersTest {
     @Test
     void aLimitOfZeroIsRefusedAndTouchesNothing() throws MQException {
         site.dead(Dead.to("A"));
-        List<String> ids = List.of(id(0));
 
         List<Runnable> calls = List.of(() -> letters.redrive("", "", 0, 10, false, "alice"),
                 () -> letters.redrive("", "", 10, 0, false, "alice"), () -> letters.selectForRedrive("", 0),
                 () -> letters.workOn("move", "DLQ", "B", "", 0, 0, "", "alice"),
-                () -> letters.workOn("export", "DLQ", "", " ", 0, 0, "", "alice"),
-                () -> letters.workOnListed("move", "DLQ", "B", ids, 0, "alice"));
+                () -> letters.workOn("export", "DLQ", "", " ", 0, 0, "", "alice"));
 
         assertThat(calls).allSatisfy(call -> assertThatThrownBy(call::run)
                 .isInstanceOf(IllegalArgumentException.class).hasMessageContaining(" 0 "));

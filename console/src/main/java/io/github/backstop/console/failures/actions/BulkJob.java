@@ -49,6 +49,7 @@ final class BulkJob implements Runnable {
     private final Map<List<String>, ResendFollower> followers = new HashMap<>();
     private final RedriveReport report;
     private final boolean continued;
+    private boolean follows = true;
     private int outages;
     private int retriedAt = -1;
     private volatile boolean cancelled;
@@ -66,7 +67,7 @@ final class BulkJob implements Runnable {
         progress = new JobProgress(job, from, operator);
         progress.audit(opening);
         report = new RedriveReport(new DeadLetters(context.ports().server()), operator);
-        transfers = new JobTransfers(job, operator, context.ports());
+        transfers = new JobTransfers(job, operator, context);
         refusing = new RefusingTargets(job);
     }
 
@@ -88,6 +89,11 @@ final class BulkJob implements Runnable {
 
     JobLog log() {
         return log;
+    }
+
+    /** Call it before the run. A script's many single resends must not each keep a connection for a minute. */
+    void endWithoutFollowing() {
+        follows = false;
     }
 
     boolean awaitEnd(Duration timeout) {
@@ -131,7 +137,7 @@ final class BulkJob implements Runnable {
                 patiently(() -> log.items(0, 1))
                         .forEach(first -> RedriveReport.logEnd(first.actor(), first.source(), saved));
             }
-            if (state == JobState.DONE || state == JobState.STOPPED) {
+            if (follows && (state == JobState.DONE || state == JobState.STOPPED)) {
                 followToTheEnd();
             }
         } catch (LeaseLostException | JournalUnavailableException e) {

@@ -47,8 +47,7 @@ record ForeignTrash(JobContext context) {
             return List.of();
         }
         try (QueueSession session = context.ports().open(route, 0)) {
-            List<String> names = range.messageId().isEmpty() ? NamedDeletes.first(session, range)
-                    : NamedDeletes.withId(session, range.queue(), range.messageId());
+            List<String> names = NamedMessages.namesIn(session, range);
             return session.trash().descriptors(range.queue(), names).stream().filter(TrashMark::isOn).toList();
         }
     }

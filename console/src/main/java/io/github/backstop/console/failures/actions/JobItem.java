@@ -98,6 +98,11 @@ record JobItem(int number, String name, String messageId, String fingerprint, St
         }, source, name, target, dryRun, operator);
     }
 
+    /** Returns what a port's history says of a message that was resent to it. */
+    String resentText() {
+        return "was sent again, from queue " + source + " to queue " + target;
+    }
+
     String auditText(Action action) {
         return switch (action) {
             case RESEND -> "resent from " + queue + " to " + target;

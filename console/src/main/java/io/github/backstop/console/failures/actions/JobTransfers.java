@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.console.failures.actions;
 
+import io.github.backstop.console.failures.index.Indexer;
 import io.github.backstop.fleet.queues.Action;
 import io.github.backstop.fleet.queues.FailureQueue;
 import io.github.backstop.fleet.queues.PortDirectory;
@@ -22,15 +23,18 @@ final class JobTransfers implements AutoCloseable {
     private final JobDefinition job;
     private final String operator;
     private final PortDirectory ports;
+    private final Indexer indexer;
     private final SessionGroup sessions;
     private final Map<List<String>, PortRoute> routes = new HashMap<>();
     /** By queue manager and trash queue: how many more messages it is known to take. */
     private final Map<List<String>, Integer> room = new HashMap<>();
+    private final Map<String, Boolean> isFailureQueue = new HashMap<>();
 
-    JobTransfers(JobDefinition job, String operator, PortDirectory ports) {
+    JobTransfers(JobDefinition job, String operator, JobContext context) {
         this.job = job;
         this.operator = operator;
-        this.ports = ports;
+        ports = context.ports();
+        indexer = context.indexer();
         sessions = new SessionGroup(ports, job.perSecond());
     }
 
@@ -74,8 +78,7 @@ final class JobTransfers implements AutoCloseable {
      */
     List<JobItem> together(List<JobItem> items, Predicate<JobItem> mayFollow) {
         JobItem first = items.get(0);
-        // The adapter knows only its own server's ports.
-        if (route(first).wrapped() || ports.isKnownInput(first.source()) || ports.isKnownInput(first.queue())) {
+        if (items.size() == 1 || route(first).wrapped() || mayWaitForAPort(first)) {
             return List.of(first);
         }
         int count = 1;
@@ -84,6 +87,19 @@ final class JobTransfers implements AutoCloseable {
             count++;
         }
         return items.subList(0, count);
+    }
+
+    /** The adapter knows only its own server's ports, and nobody knows the stopped ones of another journal. */
+    private boolean mayWaitForAPort(JobItem item) {
+        if (ports.isKnownInput(item.source()) || ports.isKnownInput(item.queue())) {
+            return true;
+        } else if (job.action() == Action.REDRIVE || TrashQueues.mayBeNamed(item.source())) {
+            return false;
+        }
+        return !isFailureQueue.computeIfAbsent(item.queueKey(), key ->
+                indexer.queues().stream().anyMatch(tracked -> tracked.queue().key().equals(key))
+                        || FailureQueue.of(List.of(session(item).describe(route(item)))).stream()
+                                .anyMatch(queue -> queue.key().equals(key)));
     }
 
     private boolean isAlike(JobItem first, JobItem item) {
@@ -145,6 +161,8 @@ final class JobTransfers implements AutoCloseable {
             session(item).noteHandled(item.messageId(), "was deleted from queue " + input, operator);
         } else if (job.action() == Action.UNDO && item.target().equals(input)) {
             session(item).noteHandled(item.messageId(), "was brought back to the end of queue " + input, operator);
+        } else if (job.isResend() && item.target().equals(input)) {
+            session(item).noteHandled(item.messageId(), item.resentText(), operator);
         }
     }
 

@@ -58,6 +58,7 @@ final class LocalJobs {
     /** Returns when the job has ended, or has come no further for a while. */
     JobStatus startAndAwait(JobDefinition job, JobPosition start, JobLog log) {
         BulkJob run = firstRun(job, start, log);
+        run.endWithoutFollowing();
         run(run);
         JobPosition before;
         do {

@@ -31,7 +31,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.locks.Lock;
@@ -234,19 +233,7 @@ public final class ManagedDeadLetters implements DeadLetterQueueMXBean {
             Limits.requireCount(most);
         }
         OperatorsWork asked = new OperatorsWork(port, wanted, input, operator, audit);
-        return connected(connections, manager -> asked.on(manager, id -> true));
-    }
-
-    @Override
-    public String workOnListed(String verb, String queue, String target, List<String> messageIds, int most,
-            String operator) {
-        Limits.requireCount(most);
-        QueueWork taking = QueueWork.of(verb, queue, target, "", most, 0);
-        if (taking.verb() != QueueWork.Verb.MOVE && taking.verb() != QueueWork.Verb.DELETE) {
-            throw new IllegalArgumentException(verb + ": move and delete are allowed");
-        }
-        OperatorsWork asked = new OperatorsWork(port, taking, "", operator, audit);
-        return connected(connections, manager -> asked.on(manager, Set.copyOf(messageIds)::contains));
+        return connected(connections, asked::on);
     }
 
     /** For Backstop's own use: from now on rules are applied on each member that answers. */

@@ -34,7 +34,7 @@ record MBeanCall(String method, ObjectName name, List<Object> arguments) {
             "stopWithFleet", "liftFleetStop");
     /** A subscriber can answer these only after it has subscribed. None belongs to a session. */
     private static final Set<String> NEED_QUEUE = Set.of("Subscription", "browseMessages", "readMessage",
-            "scanMessages", "fingerprintOf", "handleMessage", "resendMessage");
+            "scanMessages", "handleMessage", "resendMessage");
 
     private static final String UNKNOWN = "this cannot be asked of another server";
 

@@ -6,7 +6,6 @@ import io.github.backstop.common.privacy.Quoting;
 import io.github.backstop.port.failure.FailedDelivery;
 import io.github.backstop.port.failure.FailedMessage;
 import io.github.backstop.port.failure.FailureCause;
-import io.github.backstop.port.failure.Fingerprint;
 import io.github.backstop.port.failure.Rejection;
 import io.github.backstop.port.management.MessageFailure;
 import io.github.backstop.port.management.OpenHistoryEntry;
@@ -373,11 +372,6 @@ final class ManagedPort extends ManagedSettings {
     public OpenMessageContent readMessage(String place, String messageId, int longestBody) {
         return plainly(() -> port.messages().read(MessagePlace.of(place), messageId, longestBody)
                 .map(OpenMessageContent::of).orElse(null));
-    }
-
-    @Override
-    public String fingerprintOf(String messageId) {
-        return plainly(() -> port.messages().fingerprint(messageId).orElse(Fingerprint.NONE).text());
     }
 
     @Override
