@@ -47,7 +47,7 @@
         <dt>Now on</dt><dd><bdi>${message.queue()}</bdi> <bdi class="quiet">${message.queueManager()}</bdi></dd>
         <dt>Correlation id</dt><dd>${Format.or(message.correlationId(), "None")}</dd>
         @if(visit.operator() && !page.editable())
-          <dt>Edit and resend</dt>
+          <dt>Editing</dt>
           <dd class="quiet">@if(Originals.areAllowed())Off. It needs the system property
             <code>backstop.messages.edit=true</code>.@else The privacy file forbids it.@endif</dd>
         @endif

@@ -90,8 +90,9 @@
       </table>
     @endif
   </div>
-  <dl id="meanings" class="facts quiet meaning" data-key="meanings">
-    @for(Condition condition : overview.rows().stream().map(PortRow::condition).distinct().sorted().toList())
+  <dl id="meanings" class="facts quiet" data-key="meanings">
+    @for(Condition condition : overview.rows().stream().map(PortRow::condition).filter(one -> one != Condition.STARTED)
+        .distinct().sorted().toList())
       <dt>${condition.label()}</dt><dd>${condition.meaning()}</dd>
     @endfor
   </dl>

@@ -1,5 +1,5 @@
 <%-- SPDX-License-Identifier: Apache-2.0 --%>
 @import io.github.backstop.fleet.member.Diagnosis
 @param Diagnosis diagnosis
-<p>@template.part.sentence(Diagnosis.sentence(diagnosis.outlook()))</p>
+<p>@for(String clause : diagnosis.outlooks())@template.part.sentence(Diagnosis.sentence(clause)) @endfor</p>
 <p><b>Next:</b> <bdi>${Diagnosis.sentence(diagnosis.action())}</bdi></p>

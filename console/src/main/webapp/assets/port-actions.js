@@ -97,6 +97,7 @@ async function retire(button) {
 function postRedrive(button, dryRun) {
   const parameters = fields(button.form);
   parameters.delete("name");
+  if (dryRun) parameters.delete("perSecond");
   parameters.set("dryRun", dryRun);
   return post(`${pathOf(button)}/redrive?${parameters}`);
 }

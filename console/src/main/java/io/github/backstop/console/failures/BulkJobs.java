@@ -6,6 +6,7 @@ import io.github.backstop.console.deadletters.RedriveWish;
 import io.github.backstop.fleet.queues.MessageContent;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /** Resends, moves and deletes failed messages. Only operators may. Thread safe. */
@@ -57,6 +58,9 @@ public interface BulkJobs {
 
     /** Starts a job that moves a delete's messages from the trash queue back to where they were. */
     JobStatus undo(String jobId, Requester requester);
+
+    /** Returns the delete whose latest undo this is, until its messages have left the trash. */
+    Optional<JobStatus> undoneBy(String undoId);
 
     /** Brings one message back from the trash queue, and returns its job once that has ended. */
     JobStatus restore(String messageId, Requester requester);

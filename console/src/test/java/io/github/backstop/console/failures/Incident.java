@@ -265,7 +265,15 @@ abstract class Incident {
 
     /** Leaves the queues and the tables as a delete of 0.13.0 did, which moved messages to its trash unchanged. */
     JobStatus deleteAsReleased(Selection selection, String trash, int hours) {
-        JobStatus move = run(request(Action.MOVE, selection, trash));
+        // No job moves to a queue that is a port's trash.
+        String setting = "backstop.messages.trashQueue";
+        Optional<String> before = Optional.ofNullable(System.setProperty(setting, "ELSEWHERE"));
+        JobStatus move;
+        try {
+            move = run(request(Action.MOVE, selection, trash));
+        } finally {
+            before.ifPresentOrElse(queue -> System.setProperty(setting, queue), () -> System.clearProperty(setting));
+        }
         journal.database().transaction(connection -> Sql.update(connection, "update backstop_job set action = "
                 + "'DELETE', targets = '', keep_seconds = ?, kept_until = ? where id = ?", hours * 3600,
                 move.ended().orElseThrow().plus(Duration.ofHours(hours)), move.id()));

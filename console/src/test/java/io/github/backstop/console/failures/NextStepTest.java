@@ -133,6 +133,17 @@ class NextStepTest extends Incident {
     }
 
     @Test
+    void aMoveToATrashQueueIsRefusedAndOneToAQueueWithSuchANameIsNot() throws Exception {
+        queueManager.mqsc("DEFINE QLOCAL(OWN.TRASH)");
+        Selection message = ids(failed(1));
+
+        assertThatThrownBy(() -> run(request(Action.MOVE, message, "ORDERS.TRASH")))
+                .hasMessageContainingAll("ORDERS.TRASH is a trash queue", "Delete");
+
+        assertThat(run(request(Action.MOVE, message, "OWN.TRASH")).done()).isOne();
+    }
+
+    @Test
     void aMessagesPageSaysHowToTurnEditingOn() throws Exception {
         String id = failed(1).get(0).id();
 

@@ -296,7 +296,7 @@ class IncidentIT {
         visit("messages?queue=REFUNDS.BOQ&body=textarea");
         browser.click(ROWS + " a");
         browser.awaitText("#body", "Grüße");
-        assertThat(browser.source()).doesNotContain("Edit and resend");
+        assertThat(browser.source()).contains("backstop.messages.edit=true").doesNotContain("Edit and resend");
 
         installation.server().asadmin("create-system-properties", "backstop.messages.edit=true");
         browser.reload();

@@ -187,6 +187,10 @@ final class StoredJobs {
         return select("where kept_until is not null order by kept_until");
     }
 
+    Optional<Job> undoneBy(String undo) {
+        return select("where kept_until is not null and undone_by = ?", undo).stream().findFirst();
+    }
+
     /** An earlier one that has been resumed comes first. */
     Optional<Job> lastRedrive(String port) {
         return select("where action = 'REDRIVE' and actors = ? order by (state = 'RUNNING' and renewed_at > "

@@ -72,8 +72,7 @@ public class JobsServlet extends ViewServlet {
     private JobPage job(Visit visit, JobStatus status) {
         Optional<JobStatus> toRepeat = Optional.empty();
         if (status.action() == Action.UNDO && status.state() != JobState.RUNNING && !status.complete()) {
-            toRepeat = jobs.recent().jobs().stream().filter(job -> job.undoneBy().equals(status.id())).findFirst()
-                    .filter(delete -> delete.undoUntil().isPresent());
+            toRepeat = jobs.undoneBy(status.id()).filter(delete -> delete.undoUntil().isPresent());
         }
         return JobPage.withNewFailures(visit, status, messages, fleet, handled.of(status, journal), toRepeat);
     }

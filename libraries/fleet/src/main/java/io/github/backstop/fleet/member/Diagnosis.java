@@ -11,13 +11,14 @@ import java.util.stream.Stream;
  * What every view tells an operator. The three clauses quote no exception, so a chat channel may get them.
  *
  * @param problem what is wrong
- * @param outlook what the port will do
+ * @param outlooks what the port will do, in clauses that a page shows as sentences
  * @param action  what the operator should do
  * @param cause   the exception in one line, or the port's own reason; may be empty
  * @param code    of the action; the same on every server, whatever the counts and times, and never empty
  * @param brief   the clauses of a notification, the problem first, without what does not change the reader's next step
  */
-public record Diagnosis(String problem, String outlook, String action, String cause, String code, List<String> brief) {
+public record Diagnosis(String problem, List<String> outlooks, String action, String cause, String code,
+        List<String> brief) {
 
     private static final String EXPIRY = "messages expire while they wait, and are then lost";
 
@@ -26,8 +27,12 @@ public record Diagnosis(String problem, String outlook, String action, String ca
     }
 
     Diagnosis(String problem, List<String> outlook, Advice advice, String cause) {
-        this(problem, String.join("; ", outlook), advice.text(), cause, advice.code(),
+        this(problem, List.copyOf(outlook), advice.text(), cause, advice.code(),
                 Stream.of(List.of(problem), outlook, List.of(advice.text())).flatMap(List::stream).toList());
+    }
+
+    public String outlook() {
+        return String.join("; ", outlooks);
     }
 
     /** Returns the clause of an outlook that says whether the messages are safe. */
@@ -53,7 +58,7 @@ public record Diagnosis(String problem, String outlook, String action, String ca
 
     /** Returns the three sentences. */
     public String text() {
-        return sentence(problem) + " " + sentence(outlook) + " " + sentence(action);
+        return sentence(problem) + " " + sentence(outlook()) + " " + sentence(action);
     }
 
     public boolean warnsOfExpiry() {
@@ -62,11 +67,12 @@ public record Diagnosis(String problem, String outlook, String action, String ca
 
     /** Adds a clause to the outlook, but not to a notification. */
     Diagnosis withDetail(String clause) {
-        return new Diagnosis(problem, outlook + "; " + clause, action, cause, code, brief);
+        return new Diagnosis(problem, Stream.concat(outlooks.stream(), Stream.of(clause)).toList(), action, cause, code,
+                brief);
     }
 
     /** Gives a notification its own clauses. */
     Diagnosis inBrief(String... clauses) {
-        return new Diagnosis(problem, outlook, action, cause, code, List.of(clauses));
+        return new Diagnosis(problem, outlooks, action, cause, code, List.of(clauses));
     }
 }

@@ -51,8 +51,8 @@ record FailureDiagnoses(StatusDetails details, FailingMessages messages, String 
     /** Only the operator can tell a bad value from a release that refuses good ones. */
     private Diagnosis probablyBad(SuspectMessage suspect) {
         Advice advice = new Advice("read-and-move", "read message " + suspect.id() + ", and if it is bad, move it with "
-                + "Move in the console or with backstop move; to move such messages at once in future, set "
-                + "poisonExceptions=" + suspect.poisonExceptions() + "; if the message is good, fix the bean or the "
+                + "Move in the console or with backstop move. To move such messages at once in future, set "
+                + "poisonExceptions=" + suspect.poisonExceptions() + ". If the message is good, fix the bean or the "
                 + "service that it calls");
         return waitingAtMessage("waiting at a failed message; the cause is probably the message's fault", advice);
     }
