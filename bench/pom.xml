@@ -23,7 +23,7 @@
     <!-- short, full or smoke -->
     <bench.form>short</bench.form>
     <!-- numbers of the benchmarks to run -->
-    <bench.only>0,1,2,10,11,12</bench.only>
+    <bench.only>0,1,10,11,12</bench.only>
     <!-- of benchmark 0 -->
     <bench.parts>beans,workloads,sessions,latency,idle</bench.parts>
     <!-- Options of the application server's JVM, such as a profiler's agent. -->
@@ -68,11 +68,6 @@
       <version>${activemq.version}</version>
     </dependency>
     <dependency>
-      <groupId>org.apache.activemq</groupId>
-      <artifactId>activemq-ra</artifactId>
-      <version>${activemq.version}</version>
-    </dependency>
-    <dependency>
       <groupId>io.github.backstop</groupId>
       <artifactId>backstop-jdbc</artifactId>
       <version>${project.version}</version>
@@ -90,11 +85,6 @@
       <groupId>org.openjdk.jmh</groupId>
       <artifactId>jmh-core</artifactId>
       <version>${jmh.version}</version>
-    </dependency>
-    <dependency>
-      <groupId>org.hdrhistogram</groupId>
-      <artifactId>HdrHistogram</artifactId>
-      <version>${hdrhistogram.version}</version>
     </dependency>
     <dependency>
       <groupId>org.junit.jupiter</groupId>
@@ -171,7 +161,7 @@
                     <artifactItem>
                       <groupId>fish.payara.extras</groupId>
                       <artifactId>payara-micro</artifactId>
-                      <version>${payara-micro.version}</version>
+                      <version>${payara7-micro.version}</version>
                       <type>jar</type>
                       <destFileName>payara-micro.jar</destFileName>
                     </artifactItem>
@@ -212,8 +202,7 @@
                   <goal>exec</goal>
                 </goals>
                 <configuration>
-                  <!-- It starts Payara Micro 6 with its own JDK. -->
-                  <executable>${env.JAVA17_HOME}/bin/java</executable>
+                  <executable>${java.home}/bin/java</executable>
                   <workingDirectory>${project.build.directory}</workingDirectory>
                   <arguments>
                     <argument>-Dbench.archives=${project.build.directory}/archives</argument>

@@ -12,7 +12,6 @@ import io.github.backstop.bench.report.Report;
 import io.github.backstop.bench.scaling.InputScaling;
 import io.github.backstop.bench.suite.Benchmark;
 import io.github.backstop.bench.suite.DataSourceCost;
-import io.github.backstop.bench.suite.HandOff;
 import io.github.backstop.bench.suite.OverlayTax;
 import io.github.backstop.bench.suite.Setting;
 import java.io.IOException;
@@ -33,7 +32,6 @@ public final class Bench {
     private static final Map<String, Supplier<Benchmark>> BENCHMARKS = new TreeMap<>(Map.ofEntries(
             Map.entry("0", BeanThroughput::new),
             Map.entry("1", OverlayTax::new),
-            Map.entry("2", HandOff::new),
             Map.entry("10", InputScaling::new),
             Map.entry("11", FailedMessageScaling::new),
             Map.entry("12", FleetScaling::new),

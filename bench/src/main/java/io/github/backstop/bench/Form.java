@@ -8,18 +8,14 @@ import java.util.List;
  *
  * @param forks        sets of fresh JVMs one after the other
  * @param rounds       in each fork; in a round every contestant has one slice
- * @param tries        of a scenario whose control does not agree, at most
  * @param sliceMillis  of one contestant
- * @param warmUpMillis of one contestant before the first round of a scenario, at most
- * @param clients      pairs of connections
  */
-public record Form(String name, int forks, int rounds, int tries, int sliceMillis, int warmUpMillis,
-        List<Integer> clients) {
+public record Form(String name, int forks, int rounds, int sliceMillis) {
 
-    private static final Form SHORT = new Form("short", 1, 7, 2, 300, 7_200, List.of(1, 4, 16));
-    private static final Form FULL = new Form("full", 5, 4, 3, 2_000, 24_000, List.of(1, 4, 16));
+    private static final Form SHORT = new Form("short", 1, 7, 300);
+    private static final Form FULL = new Form("full", 5, 4, 2_000);
     /** Nothing in it is a figure: it shows that the bench works. */
-    private static final Form SMOKE = new Form("smoke", 1, 2, 1, 50, 120, List.of(1));
+    private static final Form SMOKE = new Form("smoke", 1, 2, 50);
 
     /** @throws IllegalArgumentException for a name that is none of short, full, smoke */
     public static Form named(String name) {

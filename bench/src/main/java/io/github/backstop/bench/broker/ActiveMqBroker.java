@@ -10,14 +10,14 @@ import org.apache.activemq.broker.region.policy.PolicyEntry;
 import org.apache.activemq.broker.region.policy.PolicyMap;
 
 /** ActiveMQ Classic with OpenWire. */
-final class ActiveMqBroker {
+public final class ActiveMqBroker {
 
-    static final String DEAD_LETTER_PREFIX = "DLQ.";
+    private static final String DEAD_LETTER_PREFIX = "DLQ.";
 
     private ActiveMqBroker() {
     }
 
-    static Broker start() throws Exception {
+    public static Broker start() throws Exception {
         BrokerService service = new BrokerService();
         service.setPersistent(false);
         service.setUseJmx(false);
@@ -57,13 +57,9 @@ final class ActiveMqBroker {
         return map;
     }
 
-    static ConnectionFactory client(int port, Manner manner) {
+    public static ConnectionFactory client(int port) {
         ActiveMQConnectionFactory factory = new ActiveMQConnectionFactory("tcp://127.0.0.1:" + port);
-        factory.setAlwaysSyncSend(manner == Manner.CONFIRMED);
         factory.setWatchTopicAdvisories(false);
-        if (manner == Manner.CONFIRMED) {
-            factory.getPrefetchPolicy().setAll(1);
-        }
         return factory;
     }
 }

@@ -8,7 +8,7 @@ import com.ibm.mq.MQQueue;
 import com.ibm.mq.MQQueueManager;
 import com.ibm.mq.constants.CMQC;
 import io.github.backstop.bench.mdb.LatencyProxy;
-import io.github.backstop.bench.process.WorkerProcess;
+import io.github.backstop.bench.process.JavaCommand;
 import io.github.backstop.connector.MqConnector;
 import io.github.backstop.qmgr.EmbeddedQueueManager;
 import java.io.BufferedReader;
@@ -52,7 +52,7 @@ final class Estate implements AutoCloseable {
         sender = new MqConnector(Map.of("connectionNameList", "127.0.0.1(" + queueManager.port() + ")"))
                 .baseConnection();
         List<String> command = new ArrayList<>(
-                WorkerProcess.javaCommand("256m", Files.createDirectories(log.getParent())));
+                JavaCommand.of("256m", Files.createDirectories(log.getParent())));
         command.addAll(List.of("-Dcom.sun.aas.instanceRoot=" + directory, // keeps the adapter's files there
                 "-Dbackstop.journal.maxEntries=" + JOURNAL_ENTRIES, "-XX:+ExitOnOutOfMemoryError",
                 "-Dcom.ibm.msg.client.commonservices.ffst.outputName=" + directory.resolve("FFDC"),

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.bench.failures;
 
-import io.github.backstop.bench.process.WorkerProcess;
+import io.github.backstop.bench.process.JavaCommand;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -22,7 +22,7 @@ final class ProbeProcess implements AutoCloseable {
     private final BufferedReader answers;
 
     ProbeProcess(String name, String heap, Path logs, Class<?> main, List<String> arguments) throws IOException {
-        List<String> command = new ArrayList<>(WorkerProcess.javaCommand(heap, Files.createDirectories(logs)));
+        List<String> command = new ArrayList<>(JavaCommand.of(heap, Files.createDirectories(logs)));
         command.add("-Dcom.sun.aas.instanceRoot=" + directory); // keeps the adapter's files there
         command.addAll(List.of("-XX:+ExitOnOutOfMemoryError", main.getName()));
         command.addAll(arguments);

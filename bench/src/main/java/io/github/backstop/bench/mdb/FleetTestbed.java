@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.bench.mdb;
 
-import io.github.backstop.bench.broker.Manner;
-import io.github.backstop.bench.broker.Provider;
+import io.github.backstop.bench.broker.MqClient;
 import io.github.backstop.bench.mdb.app.EmptyBean;
 import io.github.backstop.qmgr.EmbeddedQueueManager;
 import io.github.backstop.testing.FreePorts;
@@ -27,7 +26,7 @@ final class FleetTestbed implements AutoCloseable {
     private final EmbeddedQueueManager queueManager = EmbeddedQueueManager.named("BENCH").start();
     private final DatabaseServer postgres = DatabaseProduct.POSTGRESQL.create();
     private final LatencyProxy proxy = new LatencyProxy(postgres.port());
-    private final JMSContext sender = Provider.BACKSTOP.client(queueManager.port(), Manner.CONFIRMED).createContext();
+    private final JMSContext sender = MqClient.factory(queueManager.port()).createContext();
     private final List<PayaraMicro> servers = new ArrayList<>();
     private final List<Receiver> ports;
     private final Path logs;

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.bench.mdb;
 
+import io.github.backstop.bench.broker.ActiveMqBroker;
 import io.github.backstop.bench.broker.Broker;
-import io.github.backstop.bench.broker.Manner;
-import io.github.backstop.bench.broker.Provider;
+import io.github.backstop.bench.broker.MqClient;
 import io.github.backstop.bench.mdb.app.MeteredBean;
 import io.github.backstop.qmgr.EmbeddedQueueManager;
 import jakarta.jms.Connection;
@@ -20,12 +20,10 @@ final class Testbed implements AutoCloseable {
     final EmbeddedQueueManager queueManager = EmbeddedQueueManager.named("BENCH").start();
     final LatencyProxy mqProxy = new LatencyProxy(queueManager.port());
     final PayaraMicro server;
-    private final Broker activeMq = Provider.ACTIVEMQ.start(0);
+    private final Broker activeMq = ActiveMqBroker.start();
     private final LatencyProxy activeMqProxy = new LatencyProxy(activeMq.port());
-    private final Connection mqSender = Provider.BACKSTOP.client(queueManager.port(), Manner.STREAMED)
-            .createConnection();
-    private final Connection activeMqSender = Provider.ACTIVEMQ.client(activeMq.port(), Manner.STREAMED)
-            .createConnection();
+    private final Connection mqSender = MqClient.factory(queueManager.port()).createConnection();
+    private final Connection activeMqSender = ActiveMqBroker.client(activeMq.port()).createConnection();
     private final List<Receiver> receivers;
 
     /** The console brings the failure journal. */

@@ -6,8 +6,8 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * One line between the bench and its workers: a verb and named values, {@code slice id=3 millis=500}. Values have no
- * blanks.
+ * One line between the bench and a JVM that it has started: a verb and named values, {@code expect messages=500}.
+ * Values have no blanks.
  */
 public record Line(String verb, Map<String, String> values) {
 

@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The report's directory: README.md, a plot for each section that has one, and every single value in raw.csv. */
+/** The report's directory: README.md, and every single value in raw.csv. */
 public final class Report {
 
     private final Path directory;
@@ -46,9 +46,6 @@ public final class Report {
         text.append('\n').append(reaches());
         for (Section section : sections) {
             text.append(section.markdown());
-            for (var plot : section.plots().entrySet()) {
-                Files.writeString(directory.resolve(plot.getKey()), plot.getValue().svg());
-            }
         }
         tail.forEach(line -> text.append(line).append('\n'));
         Files.writeString(directory.resolve("README.md"), text.toString().stripTrailing() + '\n');

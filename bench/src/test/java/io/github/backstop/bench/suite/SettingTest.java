@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.github.backstop.bench.report.Sample;
 import org.junit.jupiter.api.Test;
 
-class HandOffTest {
+class SettingTest {
 
     @Test
     void aControlThatDiffersFromItselfIsNotSteady() {
