@@ -19,7 +19,7 @@ import java.util.concurrent.TimeUnit;
  * Backlogs on this adapter and on the one that {@code bench.earlier} names. Each has a server of its own, so that
  * neither changes how the JIT compiles the other's container, and they take turns.
  *
- * @param poison    whether a backlog with 1 % poison follows each healthy one
+ * @param poison    whether backlogs with 1 % poison follow each healthy one
  * @param perSecond about the port's rate, which decides the size of a backlog
  */
 record EarlierRelease(Receiver port, boolean poison, int perSecond) {
@@ -28,6 +28,8 @@ record EarlierRelease(Receiver port, boolean poison, int perSecond) {
     static final EarlierRelease POISON = new EarlierRelease(Receiver.Kind.DEFAULT.with(10), true, 1_000);
 
     private static final List<String> NAMES = List.of("this version", "the earlier release");
+    private static final Map<MeteredBean.Action, String> POISON_TITLES = Map.of(
+            MeteredBean.Action.THROW, ", 1 % throw", MeteredBean.Action.REFUSE, ", 1 % roll back");
     /** The difference is expected to be small. */
     private static final int MORE_ROUNDS = 4;
 
@@ -51,7 +53,8 @@ record EarlierRelease(Receiver port, boolean poison, int perSecond) {
 
     private List<Scenario> scenarios(int roundTripMillis) {
         Scenario healthy = new Scenario(port, roundTripMillis);
-        return poison ? List.of(healthy, healthy.with(MeteredBean.Action.THROW)) : List.of(healthy);
+        return poison ? List.of(healthy, healthy.with(MeteredBean.Action.THROW),
+                healthy.with(MeteredBean.Action.REFUSE)) : List.of(healthy);
     }
 
     private void compare(List<Testbed> beds, Setting setting, Section section) throws Exception {
@@ -81,7 +84,7 @@ record EarlierRelease(Receiver port, boolean poison, int perSecond) {
         Table table = new Table(title + ", 2 ms", "per second", "round trips per message");
         for (int side = 0; side < beds.size(); side++) {
             for (Scenario scenario : scenarios) {
-                table.row(NAMES.get(side) + (scenario.action() == MeteredBean.Action.THROW ? ", 1 % poison" : ""),
+                table.row(NAMES.get(side) + POISON_TITLES.getOrDefault(scenario.action(), ""),
                         Sample.of(rates.get(new Run(side, scenario))).toString(),
                         Sample.number(scenario.countCalls(beds.get(side), messages)));
             }
@@ -90,9 +93,9 @@ record EarlierRelease(Receiver port, boolean poison, int perSecond) {
         List<Double> healthy = rates.get(new Run(0, scenarios.get(0)));
         section.reach(Reach.atLeast(1, "this version / the earlier release, " + title,
                 ratio(healthy, rates.get(new Run(1, scenarios.get(0)))), true));
-        if (poison) {
-            section.reach(Reach.atLeast(0.85, "this version, 1 % poison: with / without",
-                    ratio(rates.get(new Run(0, scenarios.get(1))), healthy), true));
+        for (Scenario poisoned : scenarios.subList(1, scenarios.size())) {
+            section.reach(Reach.atLeast(0.85, NAMES.get(0) + POISON_TITLES.get(poisoned.action()) + ": with / without",
+                    ratio(rates.get(new Run(0, poisoned)), healthy), true));
         }
     }
 

@@ -17,7 +17,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** One load on one receiver. One message in a hundred has {@code THROW}, and every second {@code KEEP_FAILING}. */
+/** One load on one receiver. One message in a hundred is poison, and every second {@code KEEP_FAILING}. */
 record Scenario(Receiver receiver, int roundTripMillis, MeteredBean.Action action, boolean journal) {
 
     private static final byte[] BODY = new byte[1024];
@@ -38,7 +38,7 @@ record Scenario(Receiver receiver, int roundTripMillis, MeteredBean.Action actio
 
     /** Fills the queue, lets the receiver empty it, and returns good messages per second. */
     double drain(Testbed bed, int messages) throws Exception {
-        int poison = (int) IntStream.range(0, messages).filter(i -> actionOf(i) == MeteredBean.Action.THROW).count();
+        int poison = (int) IntStream.range(0, messages).filter(i -> actionOf(i).isPoison()).count();
         boolean replying = action.name().startsWith("REPLY") && receiver.kind() != Receiver.Kind.ACTIVEMQ;
         int left = bed.depth(receiver.queue()) + (action == MeteredBean.Action.ROLL_BACK ? messages : 0);
         int backedOut = bed.depth("BACKOUT") + poison;
@@ -114,7 +114,7 @@ record Scenario(Receiver receiver, int roundTripMillis, MeteredBean.Action actio
     }
 
     private MeteredBean.Action actionOf(int number) {
-        return (action == MeteredBean.Action.THROW && number % POISON_EVERY != POISON_EVERY / 2)
+        return (action.isPoison() && number % POISON_EVERY != POISON_EVERY / 2)
                 || (action == MeteredBean.Action.KEEP_FAILING && number % 2 == 1)
                 ? MeteredBean.Action.NOTHING : action;
     }

@@ -24,7 +24,13 @@ public class MeteredBean implements MessageListener {
 
     /** What the bean does besides counting. */
     public enum Action {
-        NOTHING, THROW, ROLL_BACK, KEEP_FAILING, REPLY, REPLY_WITH_PRODUCER, REPLY_WITH_CACHE, ROW, REPLY_AND_ROW, WORK
+        NOTHING, THROW, REFUSE, ROLL_BACK, KEEP_FAILING, REPLY, REPLY_WITH_PRODUCER, REPLY_WITH_CACHE, ROW,
+        REPLY_AND_ROW, WORK;
+
+        /** Returns whether the message ends on the backout queue. Only a throw makes the server replace the bean. */
+        public boolean isPoison() {
+            return this == THROW || this == REFUSE;
+        }
     }
 
     @Resource
@@ -51,7 +57,7 @@ public class MeteredBean implements MessageListener {
             } else if (action == Action.WORK) {
                 work(message);
                 return;
-            } else if (action == Action.KEEP_FAILING) {
+            } else if (action == Action.KEEP_FAILING || action == Action.REFUSE) {
                 container.setRollbackOnly();
                 return;
             } else if (action == Action.ROLL_BACK) {
