@@ -32,9 +32,12 @@ class Result:
     job: Job
     outcome: str
     seconds: float
+    # Of the job and the processes that it has waited for. A job with little of it mostly waits.
+    processor_seconds: float = 0
 
     def __str__(self) -> str:
-        return f"== {self.job.name:<44} {self.outcome} in {duration(self.seconds)}"
+        return (f"== {self.job.name:<44} {self.outcome} in {duration(self.seconds)}, "
+                f"processor time {duration(self.processor_seconds)}")
 
 
 class Run:
@@ -64,13 +67,14 @@ class Run:
                     else:
                         self.results.append(Result(job, "NOT RUN", 0))
                     continue
-                os.waitid(os.P_ALL, 0, os.WEXITED | os.WNOWAIT)
-                for job in [job for job, (process, _) in running.items() if process.poll() is not None]:
-                    process, start = running.pop(job)
-                    self.results.append(Result(job, "FAILED" if process.returncode else "passed",
-                                               time.monotonic() - start))
-                    totals = [line for line in lines(self.log(job)) if re.search(r"Tests run: .*Skipped: \d+$", line)]
-                    print(*totals, self.results[-1], sep="\n")
+                pid, status, used = os.wait4(-1, 0)
+                job = next(job for job, (process, _) in running.items() if process.pid == pid)
+                process, start = running.pop(job)
+                process.returncode = os.waitstatus_to_exitcode(status)
+                self.results.append(Result(job, "FAILED" if process.returncode else "passed",
+                                           time.monotonic() - start, used.ru_utime + used.ru_stime))
+                totals = [line for line in lines(self.log(job)) if re.search(r"Tests run: .*Skipped: \d+$", line)]
+                print(*totals, self.results[-1], sep="\n")
         finally:
             for job, (process, start) in running.items():
                 os.killpg(process.pid, signal.SIGTERM)

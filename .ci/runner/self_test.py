@@ -85,6 +85,16 @@ class Queue(unittest.TestCase):
         self.assertRegex(run.summary(), r"part a: NOT PASSED, [\d.]+ minutes.*\n.*part b: passed.*\n"
                                         r".*\.ci/run build bad after$")
 
+    def test_a_job_has_the_processor_time_of_its_own_processes(self) -> None:
+        busy = ("bash", "-c", "python3 -c 'import time\nwhile time.process_time() < 0.2: pass'; true")
+        with tempfile.TemporaryDirectory() as logs:
+            run = Run([], Path(logs))
+            run.queue([Job("busy", "", busy, 2, 0), Job("idle", "", ("true",), 1, 0)])
+        used = {result.job.name: result.processor_seconds for result in run.results}
+        self.assertGreaterEqual(used["busy"], 0.2)
+        self.assertLess(used["idle"], 0.2)
+        self.assertRegex(run.summary(), r"busy .*processor time 0:0")
+
     def test_a_single_job_does_not_speak_for_its_part(self) -> None:
         self.assertEqual([""], [job.part for job in jobs.named("chaos:WildFlyChaosIT")])
 
