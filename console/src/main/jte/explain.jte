@@ -18,6 +18,10 @@
       <section class="card padded stack">
         <h2 class="quiet">What happens</h2>
         <p class="outcome">${answer.outcome()}</p>
+        @if(page.assumesBackoutQueue())
+          <p class="quiet">This assumes that the queue has a BOQNAME. To see what happens without one, choose
+            "Does not exist" for the backout queue under More values.</p>
+        @endif
         <ol class="stages" aria-label="Deliveries">
           @for(Stage stage : answer.stages())<li><span class="${stage.tone()}">${stage.text()}</span></li>@endfor
         </ol>

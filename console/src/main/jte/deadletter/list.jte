@@ -56,4 +56,6 @@
       <a href="messages?place=DEAD_LETTER">Search and page through dead letters</a>
     </p>
   @endif
+  <p id="without-header" class="heading quiet"><span>A message on this queue that has no dead-letter header (MQDLH) is
+    neither listed nor counted here. You find it under <a href="messages?place=DEAD_LETTER">Failed messages</a>.</span></p>
 </div>

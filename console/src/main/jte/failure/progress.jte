@@ -19,6 +19,6 @@
   <p id="search" class="hidden" data-status="Search finished">Searched ${read}.</p>
   @if(!search.problem().isEmpty())<p class="notice warn">${search.problem()}</p>@endif
 @else
-  <p id="search" class="notice warn">Search ${search.state() == JobState.CANCELLED ? "cancelled" : "failed"}${
+  <p id="search" class="notice warn">Search ${search.state() == JobState.CANCELLED ? "cancelled" : "incomplete"}${
     search.total() == 0 ? "" : " after " + read}. More messages may match. <bdi>${search.problem()}</bdi></p>
 @endif

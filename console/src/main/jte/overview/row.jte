@@ -23,7 +23,7 @@
   @if(servers.areSeveral())<td class="number" data-label="Servers">${row.share()}</td>@endif
   <td class="quiet tight extra"><span class="clip">${row.port().destination()}</span></td>
   <td class="number${row.waiting().value() > 0 ? "" : " zero"}" data-label="Queued">
-    @template.port.count(row.waiting(), Link.port(row.name()), "")
+    @template.port.count(row.waiting(), Link.port(row.name()), "")@template.port.age(row)
   </td>
   <td class="number${row.backedOut().value() > 0 ? "" : " zero"}" data-label="Backed out">
     @template.port.count(row.backedOut(), failures)

@@ -19,7 +19,8 @@
 !{Link self = Link.port(port.name());}
 !{Link failures = Link.to("failures").with("port", port.name());}
 <div id="live" data-part="${page.visit().link().at("port/state").href()}" data-title="${page.title()}"
-     data-port="${port.name()}" data-ordered="${row.fleet().keepsOrder() ? "yes" : null}">
+     data-queues="${row.queuesVersion()}" data-port="${port.name()}"
+     data-ordered="${row.fleet().keepsOrder() ? "yes" : null}">
   <div class="heading" data-status="${port.name()}: ${row.state()}">
     <h1>${port.name()}</h1>
     <span class="badge ${row.tone()}">${row.state()}</span>
@@ -57,7 +58,7 @@
   @endif
   <div class="columns level">
     <dl class="card padded numbers">
-      <div><dt>Queued (CURDEPTH)</dt><dd>@template.port.count(row.waiting(), self, "")</dd></div>
+      <div><dt>Queued (CURDEPTH)</dt><dd>@template.port.count(row.waiting(), self, "")@template.port.age(row)</dd></div>
       <div><dt>Backed out</dt><dd>@template.port.count(row.backedOut(), failures)</dd></div>
       <div><dt>Dead-lettered</dt><dd>@template.port.count(row.deadLettered(), failures)</dd></div>
       <div><dt>Oldest queued or failed</dt><dd>${row.oldest().map(Format::age).orElse("–")}</dd></div>
@@ -70,10 +71,13 @@
         <div><dt>Reached BOTHRESH${page.settings().onServer()}</dt><dd>${Format.number(reached.get())}</dd></div>
       @endif
       @if(row.countsMoves() || figures.moved() > 0)
-        <div><dt>Moved</dt><dd>${Format.number(figures.moved())}</dd></div>
+        <div><dt>Moved by the port</dt><dd>${Format.number(figures.moved())}</dd></div>
       @elseif(reached.isEmpty())
-        <div><dt>Moved</dt>
+        <div><dt>Moved by the provider</dt>
           <dd class="quiet" title="The provider does not report the messages that it moves">not counted</dd></div>
+      @endif
+      @if(figures.movedByOperators() > 0)
+        <div><dt>Moved by hand</dt><dd>${Format.number(figures.movedByOperators())}</dd></div>
       @endif
       <div><dt>Sessions</dt><dd>${figures.activeSessions()} of ${figures.maximumSessions()}</dd></div>
       @endif

@@ -5,6 +5,7 @@
 @import io.github.backstop.fleet.ports.WaitingGroup
 @import io.github.backstop.fleet.ports.WaitingList
 @import io.github.backstop.fleet.ports.WaitingMessage
+@import java.time.Instant
 @param PortPage page
 !{WaitingSection section = page.waiting();}
 !{WaitingList list = section.list();}
@@ -53,7 +54,10 @@
           <td class="number" data-label="Failures">${Format.number(message.failures())}</td>
           <td class="tight" data-label="First failure">@template.part.time(message.since())</td>
           <td class="tight" data-label="Next retry">
-            @if(list.stopped())–@else@template.part.time(message.nextRetry())@endif</td>
+            @if(list.stopped())–
+            @elseif(list.paused())After the pause
+            @elseif(Instant.parse(message.nextRetry()).isBefore(Instant.now()))When a session is free
+            @else@template.part.time(message.nextRetry())@endif</td>
           @if(list.clocksRun())
             <td class="tight" data-label="Earliest move">@template.part.time(message.movesAt())</td>
           @endif

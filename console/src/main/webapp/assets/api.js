@@ -3,7 +3,7 @@
 
 export const url = (path) => new URL(`../${path}`, import.meta.url);
 
-// Resolves to the API's answer with `ok`, `conflict`, `noTrash` and `job` added; never rejects.
+// Resolves to the API's answer with `ok`, `conflict`, `noTrash`, `job` and `diagnosis` added; never rejects.
 export async function post(path, body) {
   try {
     const response = await fetch(url(`api/${path}`), {
@@ -16,8 +16,10 @@ export async function post(path, body) {
       body,
     });
     if (response.status === 401) return { ok: false, message: "Your session has ended. Reload the page to log in." };
+    const diagnosis = response.headers.get("X-Backstop-Diagnosis");
     return {
       ...await response.json(),
+      diagnosis: diagnosis && decodeURIComponent(diagnosis.replaceAll("+", " ")),
       ok: response.ok,
       conflict: response.status === 409,
       noTrash: response.headers.has("X-Backstop-No-Trash"),

@@ -3,13 +3,14 @@
 const TOAST_MS = 6000;
 let toastTimer = 0;
 
-// An error, or a message with a link, stays until it is dismissed.
-export function toast({ ok, message, link }) {
+// An error, or a message with a link, stays until it is dismissed. So does the diagnosis of a start that did not help.
+export function toast({ ok: done, message, link, diagnosis }) {
+  const ok = done && !diagnosis;
   const element = document.getElementById("toast");
   clearTimeout(toastTimer);
   element.className = ok ? "notice good" : "notice bad";
   element.hidden = false;
-  element.querySelector("p").textContent = message;
+  element.querySelector("p").textContent = done && diagnosis ? diagnosis : message;
   if (link) {
     const anchor = Object.assign(document.createElement("a"), { href: link.href, textContent: link.text });
     element.querySelector("p").append(" ", anchor);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // A region is an element that the server renders at the URL in its data-part. #live is polled. #list costs a request
 // to the queue manager, so it is loaded only with the page, after a change, and while the queues are still being read.
+// #live tells of a change of the queues in its data-queues.
 // A region's URL never changes: another view is another page.
 
 import { morph } from "./morph.js";
@@ -79,10 +80,8 @@ export async function loadList() {
   clearTimeout(listTimer);
   try {
     await load(list);
-    if (list.querySelector("[data-key=indexing]")) {
-      list.dataset.part = part; // a list of failed messages comes without it
-      listTimer = setTimeout(loadList, POLL_MS);
-    }
+    list.dataset.part = part; // a list of failed messages comes without it
+    if (list.querySelector("[data-key=indexing]")) listTimer = setTimeout(loadList, POLL_MS);
   } catch (failure) {
     const problem = Object.assign(document.createElement("p"), { className: "problem" });
     problem.textContent = `The messages could not be loaded (${failure.message}). Reload the page to try again.`;
@@ -115,6 +114,7 @@ export async function poll() {
   if (!live) return;
   clearTimeout(timer);
   const before = statuses(live);
+  const { queues } = live.dataset;
   try {
     await load(live, POLL_TIMEOUT_MS);
     showConnection(live, true);
@@ -122,10 +122,8 @@ export async function poll() {
     showConnection(live, false);
   }
   const changes = statuses(live).filter((status) => !before.includes(status));
-  if (changes.length > 0) {
-    document.getElementById("announcement").textContent = changes.join(". ");
-    loadList();
-  }
+  if (changes.length > 0) document.getElementById("announcement").textContent = changes.join(". ");
+  if (changes.length > 0 || live.dataset.queues !== queues) loadList();
   schedulePoll();
 }
 

@@ -13,6 +13,7 @@ import io.github.backstop.console.api.model.Message;
 import io.github.backstop.console.text.InvalidRequestException;
 import io.github.backstop.fleet.member.CommandOutcome;
 import io.github.backstop.fleet.member.Fleet;
+import io.github.backstop.fleet.member.FleetPort;
 import io.github.backstop.fleet.member.FleetServer;
 import io.github.backstop.fleet.member.RollingApply;
 import io.github.backstop.fleet.member.ServerPort;
@@ -149,8 +150,19 @@ public class PortControlResource {
 
     private Response changeOne(PortCommand verb, String port, String server, String scope) {
         requireOneScope(verb, server != null, scope);
-        return Response.ok(onServer(verb, port, server))
+        Message done = onServer(verb, port, server);
+        diagnose(verb, List.of(port), server != null);
+        return Response.ok(done)
                 .header(ProgressHeaders.NOTICE, server == null ? onlyHere(verb) : null).build();
+    }
+
+    /** A start on this server alone must not wait for the fleet's database. */
+    private void diagnose(PortCommand verb, List<String> names, boolean inFleet) {
+        if (verb == PortCommand.START) {
+            List<PortView> own = ports.named(names);
+            StartDiagnosis.tell(request, !inFleet ? own.stream().map(FleetPort::alone).toList()
+                    : fleet.view(own).ports().stream().filter(port -> names.contains(port.name())).toList());
+        }
     }
 
     private void requireOneScope(PortCommand verb, boolean otherwiseGiven, String scope) {
@@ -163,7 +175,9 @@ public class PortControlResource {
     }
 
     private Message changeEverywhere(PortCommand verb, String port) {
-        return MissingPorts.explaining(fleet, () -> everywhere(verb, List.of(port)).apply(port));
+        Message done = MissingPorts.explaining(fleet, () -> everywhere(verb, List.of(port)).apply(port));
+        diagnose(verb, List.of(port), true);
+        return done;
     }
 
     private String onlyHere(PortCommand verb) {
@@ -186,6 +200,7 @@ public class PortControlResource {
         }
         Function<String, Message> action = everywhere ? everywhere(verb, names) : port -> onServer(verb, port, null);
         List<PortResult> results = names.stream().distinct().map(name -> attempt(name, action)).toList();
+        diagnose(verb, names, everywhere);
         List<String> refused = results.stream().filter(result -> !result.done()).map(PortResult::port).toList();
         String summary = "Done for " + (results.size() - refused.size()) + " of " + results.size() + " ports."
                 + (refused.isEmpty() ? "" : " Refused: " + String.join(", ", refused));
@@ -250,7 +265,9 @@ public class PortControlResource {
 
     private String onCluster(PortCommand verb, String port, String operator) {
         if (verb == PortCommand.START) {
+            PortView before = ports.view(port);
             ports.startEverywhere(port, operator);
+            PortCommand.awaitFirstDelivery(ports, before);
         } else {
             ports.stopEverywhere(port, operator);
         }

@@ -17,6 +17,9 @@ public class ExplainServlet extends ViewServlet {
 
     private static final long serialVersionUID = 1L;
 
+    private static final String QUEUE = "<your queue>";
+    private static final String BACKOUT_QUEUE = "<your backout queue>";
+
     @Inject transient Explanations explanations;
 
     /** @param answer empty until something is asked */
@@ -24,6 +27,11 @@ public class ExplainServlet extends ViewServlet {
 
         public String inForce(String name) {
             return answer.map(known -> known.values().get(name)).orElse("");
+        }
+
+        /** Returns whether the outcome rests on a backout queue that nobody has entered. */
+        public boolean assumesBackoutQueue() {
+            return answer.filter(known -> known.outcome().contains(BACKOUT_QUEUE)).isPresent();
         }
 
         /** A value that was typed must not be folded away. */
@@ -37,6 +45,13 @@ public class ExplainServlet extends ViewServlet {
         Map<String, String> typed = new LinkedHashMap<>();
         Stream.concat(ExplainField.USUAL.stream(), ExplainField.OTHERS.stream()).map(ExplainField::name)
                 .forEach(name -> typed.put(name, visit.get(name)));
+        if (visit.get("port").isBlank()) {
+            typed.put("queue", QUEUE);
+            // Whoever enters only a threshold asks when the message is moved, and not what happens if it cannot be.
+            if (Stream.of("BOQNAME", "backoutRequeueQueue", "DEADQ").map(typed::get).allMatch(String::isBlank)) {
+                typed.put("BOQNAME", BACKOUT_QUEUE);
+            }
+        }
         return new View("explain", new Page(visit, visit.link().parameters().isEmpty() ? Optional.empty()
                 : Optional.of(explanations.ask(visit.get("port"), typed))));
     }

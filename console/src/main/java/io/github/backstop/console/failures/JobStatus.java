@@ -33,4 +33,11 @@ public record JobStatus(String id, Action action, boolean dryRun, String operato
         Optional<Instant> ended, int processed, int failedAgain, int waiting, String server, List<String> ports,
         boolean resumable, Optional<Instant> undoUntil, Optional<Instant> keptUntil, String undoneBy, boolean complete,
         String confirm, Optional<Instant> checkedAt, int inDoubt) {
+
+    /** Returns this edit with what has become of its message. With neither, that still waits. */
+    public JobStatus withOutcome(boolean wasProcessed, boolean hasFailedAgain, Instant checked) {
+        return new JobStatus(id, action, dryRun, operator, state, total, done, gone, refused, targets, note, started,
+                ended, wasProcessed ? 1 : 0, hasFailedAgain ? 1 : 0, wasProcessed || hasFailedAgain ? 0 : 1, server,
+                ports, resumable, undoUntil, keptUntil, undoneBy, complete, confirm, Optional.of(checked), inDoubt);
+    }
 }

@@ -9,6 +9,7 @@ import io.github.backstop.fleet.member.FleetView;
 import io.github.backstop.fleet.member.ServerPort;
 import io.github.backstop.fleet.ports.PortRefusedException;
 import io.github.backstop.fleet.ports.Ports;
+import io.github.backstop.port.status.Condition;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -59,11 +60,17 @@ public record RetryingMessages(Fleet fleet) {
         return port + " will " + (move ? "move " : "retry ") + messages + " when it has a free session";
     }
 
-    /** Wakes the servers that wait at a message that is gone. One that misses this finds out at its next retry. */
+    /** Tells the servers that wait or have stopped at a message. One that misses this finds out on the queue. */
     public void removed(String port, String messageId) {
-        if (fleet.isShared() && !ports(port).isEmpty()) {
+        fleet.recentPorts().changed(port);
+        if (fleet.isShared() && fleet.servers(port).stream().anyMatch(RetryingMessages::mayBeAtMessage)) {
             onEach(port, (server, ports) -> ports.removedElsewhere(port, messageId));
         }
+    }
+
+    private static boolean mayBeAtMessage(ServerPort port) {
+        return port.figures().retrying() > 0 || (port.condition().kind() == Condition.STOPPED
+                && port.condition().isDown());
     }
 
     /** Returns a sentence for each server that may have such messages, and was left out. */

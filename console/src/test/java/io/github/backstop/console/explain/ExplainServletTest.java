@@ -122,7 +122,7 @@ class ExplainServletTest {
     void asksTheAdapterWhereNoPortIsNamed() throws Exception {
         register("io.github.backstop:type=Explanation");
 
-        assertThat(get(Map.of("port", "", "maximumRetries", "4"))).contains("<li>{maximumRetries=4}</li>");
+        assertThat(get(Map.of("port", "", "maximumRetries", "4"))).contains("maximumRetries=4");
     }
 
     @Test
@@ -152,6 +152,18 @@ class ExplainServletTest {
                 .map(stage -> stage.group(1).replaceAll("Delivery (\\d+) fails", "$1")))
                 .containsExactly(drawing.split(" > "));
         assertThat(page).doesNotContain("<details open");
+    }
+
+    @Test
+    void aThresholdAloneMovesTheMessageAndNamesNoQueueThatNobodyEntered() throws Exception {
+        assertThat(explainWithTheRealRules(Map.of("maximumRetries", "5", "BOTHRESH", "3")))
+                .contains("Delivery 3 fails", "Moved to &lt;your backout queue&gt;", "assumes that the queue has a BOQNAME")
+                .doesNotContain("port stops (", "INPUT");
+        assertThat(get(Map.of("maximumRetries", "5", "BOTHRESH", "3", "DEADQ", "DLQ"))).contains("Moved to DLQ")
+                .doesNotContain("your backout queue");
+        assertThat(get(Map.of("maximumRetries", "5", "BOTHRESH", "3", "backoutQueueReason", "2085")))
+                .contains("No queue accepts it");
+        assertThat(get(Map.of("maximumRetries", "5"))).contains("Port stops").doesNotContain("INPUT", "assumes");
     }
 
     @Test

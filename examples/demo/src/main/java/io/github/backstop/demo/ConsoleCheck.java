@@ -27,7 +27,7 @@ record ConsoleCheck(int port, String user, String password) {
         }
     }
 
-    private String get(String path) throws IOException, InterruptedException {
+    String get(String path) throws IOException, InterruptedException {
         String login = Base64.getEncoder().encodeToString((user + ":" + password).getBytes(StandardCharsets.UTF_8));
         HttpRequest request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + "/backstop/" + path))
                 .header("Authorization", "Basic " + login).timeout(Duration.ofMinutes(2)).build();

@@ -105,6 +105,9 @@ record DetailsReading(GuardedState guarded, Consumer consumer, PortState shown) 
                 traits.add(Trait.SEVERAL_FAILED);
             }
         }
+        if (guarded.stoppingMessage.isGone(shown)) {
+            traits.add(Trait.MESSAGE_GONE);
+        }
         if (outages().mode().queue().isPresent() && backoutQueue().isEmpty()) {
             traits.add(Trait.NO_BACKOUT_QUEUE);
         }

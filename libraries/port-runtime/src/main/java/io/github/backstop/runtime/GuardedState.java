@@ -41,6 +41,7 @@ final class GuardedState {
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition deliveryLeft = lock.newCondition();
     final Deliveries deliveries;
+    final StoppingMessage stoppingMessage;
     Throwable connectionFailure; // the last, or null
     Optional<FailedDelivery> failureBehindState = Optional.empty();
     Fault stopFault = Fault.NONE; // why a consumer last gave up
@@ -60,6 +61,8 @@ final class GuardedState {
         work = new SerialWork(identity.name(), builder.work);
         deliveries = new Deliveries(builder.ledger, clock, record);
         events.listen(deliveries.counts);
+        stoppingMessage = new StoppingMessage(builder.messages);
+        events.listen(stoppingMessage);
         state = new PortState.Stopped(now(), null, "it is being started for the first time");
     }
 

@@ -62,7 +62,7 @@ public final class ListenerPort implements AutoCloseable {
         onClose(saved::close);
         configuration = builder.configuration;
         history = new PortHistory(builder.identity.name());
-        messages = new MessageOperations(builder, history, consumer.outages);
+        messages = new MessageOperations(builder, history, consumer.outages, guarded);
         guarded.events.logWith(new EventReports(guarded, consumer.restarts, history, builder.scheduler));
         notices = new PortNotices(builder.identity.name(), history, builder.clock);
         reports = new DeliveryReports(this, guarded, new Judgement(guarded, consumer), notices);

@@ -7,6 +7,7 @@ import io.github.backstop.formats.internal.TextCut;
 import io.github.backstop.port.event.HistoryEntry;
 import io.github.backstop.port.event.PortLog;
 import io.github.backstop.port.event.PortMessage;
+import io.github.backstop.port.failure.FailedDelivery;
 import io.github.backstop.port.failure.Fingerprint;
 import io.github.backstop.port.management.ScannedRow;
 import io.github.backstop.port.message.MessageContent;
@@ -14,6 +15,7 @@ import io.github.backstop.port.message.MessagePlace;
 import io.github.backstop.port.message.MessageRefusedException;
 import io.github.backstop.port.message.MessageVerb;
 import io.github.backstop.port.message.QueueDepth;
+import io.github.backstop.port.message.QueueSample;
 import io.github.backstop.port.message.QueuedMessage;
 import io.github.backstop.port.message.QueuedMessages;
 import io.github.backstop.port.message.WatchedQueues;
@@ -24,6 +26,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 
@@ -41,9 +44,12 @@ public final class MessageOperations {
     private final PortHistory history;
     private final Clock clock;
     private final PortOutages outages;
+    private final GuardedState guarded;
+    private final AtomicLong moved = new AtomicLong();
     private final PortLog log = new PortLog();
 
-    MessageOperations(ListenerPortBuilder builder, PortHistory history, PortOutages outages) {
+    MessageOperations(ListenerPortBuilder builder, PortHistory history, PortOutages outages, GuardedState guarded) {
+        this.guarded = guarded;
         port = builder.identity.name();
         messages = builder.messages;
         this.history = history;
@@ -63,7 +69,27 @@ public final class MessageOperations {
 
     /** @param most 1 to {@value #MOST_MESSAGES}; what is beyond counts as the nearest */
     public List<QueuedMessage> browse(MessagePlace place, int most) {
-        return messages.browse(place, Math.min(requireLimit(most), MOST_MESSAGES));
+        int limit = Math.min(requireLimit(most), MOST_MESSAGES);
+        List<QueuedMessage> found = messages.browse(place, limit);
+        if (place == MessagePlace.INPUT && found.size() < limit) {
+            // A page shows this list beside the depth.
+            watchedQueues().filter(watch -> watch.samples().stream().map(QueueSample::depth)
+                    .anyMatch(queue -> queue.place() == place && queue.depth() != found.size()))
+                    .ifPresent(WatchedQueues::expire);
+        }
+        return found;
+    }
+
+    /** Returns how many messages operators have moved to the backout or dead-letter queue. */
+    public long movedByOperators() {
+        return moved.get();
+    }
+
+    /** An operator has taken a message from its place on the input queue, through this server or another. */
+    public void noteRemoved(String name) {
+        guarded.stoppingMessage.removed(name, guarded.read(() -> guarded.deliveries.snapshot(guarded.state(),
+                guarded.settings()).lastFailure().map(FailedDelivery::messageId).orElse("")));
+        watchedQueues().ifPresent(WatchedQueues::expire);
     }
 
     static int requireLimit(int most) {
@@ -154,7 +180,12 @@ public final class MessageOperations {
             log.write(handled, port, id, done, name(operator));
             history.addMove(new HistoryEntry(began, handled.id(), handled.sentence(port, id, done, name(operator)), id,
                     name(operator)), List.of(id));
+            if (verb == MessageVerb.MOVE) {
+                moved.incrementAndGet();
+            }
+            watchedQueues().ifPresent(WatchedQueues::expire);
             if (place == MessagePlace.INPUT) {
+                noteRemoved(id);
                 outages.removed(id.toLowerCase(Locale.ROOT).replaceFirst("^id:", "ID:")); // as JMS writes it
             }
             return "message " + id + " " + done;
@@ -174,6 +205,7 @@ public final class MessageOperations {
         log.write(handled, port, messageId, oneLine(done), name(operator));
         history.keep(new HistoryEntry(clock.instant(), handled.id(),
                 handled.text(port, messageId, oneLine(done), name(operator)), messageId, name(operator)));
+        noteRemoved(messageId);
         outages.removed(messageId);
     }
 

@@ -107,9 +107,15 @@ public final class PortHealth {
             case STOPPING -> Condition.STOPPING;
             case STOPPED -> state().stoppedBy() == null || (isStarting() && !restartsByItself()) ? Condition.STARTING
                     : Condition.STOPPED;
-            case RECOVERING -> consumer.outages.condition();
+            case RECOVERING -> isResuming() ? Condition.STARTING : consumer.outages.condition();
             case HALF_OPEN -> Condition.HALF_OPEN;
         });
+    }
+
+    /** Its pause is over and no connection has failed, but its consumer has yet to open. */
+    private boolean isResuming() {
+        return state() instanceof PortState.Recovering waiting && waiting.attempt() == 0
+                && !consumer.outages.isPaused() && consumer.isStartUnderWay();
     }
 
     private Condition whileStarted(boolean failing, List<AwaitedResource> waits) {

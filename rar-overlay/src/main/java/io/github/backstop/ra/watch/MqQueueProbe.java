@@ -5,6 +5,7 @@ import com.ibm.mq.MQException;
 import com.ibm.mq.MQMessage;
 import com.ibm.mq.MQQueueManager;
 import com.ibm.mq.constants.CMQC;
+import io.github.backstop.connector.move.MessageName;
 import io.github.backstop.connector.move.QueueCursor;
 import io.github.backstop.port.config.PortSettings;
 import io.github.backstop.port.message.MessagePlace;
@@ -63,8 +64,7 @@ public final class MqQueueProbe implements QueueProbe {
 
     @Override
     public Optional<QueueSample> sample(MessagePlace place, QueuePoll poll) {
-        String wanted = source.queueManagerId();
-        Link link = poll.once(new Request<>(Link.class, wanted), () -> connect(poll, wanted));
+        Link link = link(poll);
         String name = switch (place) {
             case INPUT -> source.inputProblem().isEmpty() ? source.name() : "";
             case BACKOUT -> backoutQueue(link, poll);
@@ -84,6 +84,30 @@ public final class MqQueueProbe implements QueueProbe {
         QueueDepth depth = new QueueDepth(place, name, queue.depth(), head.map(Head::oldest).orElse(null));
         return Optional.of(new QueueSample(depth, queue.baseName(), link.name(), link.id(), false, Instant.now(),
                 queue.capacity(), head.flatMap(Head::firstExpiry)));
+    }
+
+    private Link link(QueuePoll poll) {
+        String wanted = source.queueManagerId();
+        return poll.once(new Request<>(Link.class, wanted), () -> connect(poll, wanted));
+    }
+
+    @Override
+    public boolean misses(String messageId, QueuePoll poll) {
+        if (!source.inputProblem().isEmpty()) {
+            return false;
+        }
+        byte[] id = MessageName.parse(messageId).map(MessageName::bytes).orElse(null);
+        try {
+            Link link = link(poll);
+            return ask(poll, Boolean.class, link.id(), "message " + messageId + " on " + source.name(), () -> {
+                notes(poll).spent(OPEN_AND_CLOSE + 1);
+                try (QueueCursor cursor = QueueCursor.open(link.manager(), source.name(), QueueCursor.BROWSE)) {
+                    return cursor.next(id, 0, 0).isEmpty();
+                }
+            });
+        } catch (MessageRefusedException notBrowsable) {
+            return false;
+        }
     }
 
     @Override

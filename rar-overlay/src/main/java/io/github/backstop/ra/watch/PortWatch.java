@@ -14,6 +14,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -26,10 +27,14 @@ public final class PortWatch implements WatchedQueues {
     private volatile List<QueueSample> samples = List.of();
     private volatile Set<Sentence> problems = Set.of();
     private volatile String advice = "";
+    private volatile Optional<Sought> sought = Optional.empty();
     // guarded by the shared watch
     boolean askedFor;
-    /** The number of its last read among those of the watch; 0 before the first. */
+    /** The number of its last read among those of the watch; 0 if it must be read next. */
     long turn;
+
+    /** Each stop has its own, so that a poll that began before it cannot answer for it. */
+    private record Sought(String messageId, AtomicBoolean missed) { }
 
     public PortWatch(String name, QueueProbe probe) {
         this.name = name;
@@ -44,6 +49,21 @@ public final class PortWatch implements WatchedQueues {
     @Override
     public void refresh(Duration maxAge, Duration wait) {
         watch.ifPresent(shared -> shared.refresh(this, maxAge, wait));
+    }
+
+    @Override
+    public void expire() {
+        watch.ifPresent(shared -> shared.expire(this));
+    }
+
+    @Override
+    public void lookFor(Optional<String> messageId) {
+        sought = messageId.map(id -> new Sought(id, new AtomicBoolean()));
+    }
+
+    @Override
+    public boolean hasMissedMessage() {
+        return sought.filter(message -> message.missed().get()).isPresent();
     }
 
     @Override
@@ -80,6 +100,9 @@ public final class PortWatch implements WatchedQueues {
                 failures.add(e instanceof MessageRefusedException refused ? refused.sentence()
                         : FailureCause.quoting(e.toString(), e));
             }
+        }
+        if (failures.isEmpty()) {
+            sought.ifPresent(message -> message.missed().set(probe.misses(message.messageId(), poll)));
         }
         samples = List.copyOf(found);
         problems = failures;

@@ -86,6 +86,12 @@ final class QueueDepthWatch {
         return ports.isEmpty();
     }
 
+    /** Has the next poll read this port as it does a new one, whatever the budget. */
+    synchronized void expire(PortWatch port) {
+        port.turn = 0;
+        portAdded = true;
+    }
+
     synchronized boolean isOverdue() {
         return running != null && progressAt.plus(OVERDUE).isBefore(clock.instant());
     }

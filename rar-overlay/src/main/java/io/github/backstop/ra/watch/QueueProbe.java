@@ -16,6 +16,15 @@ public interface QueueProbe {
      */
     Optional<QueueSample> sample(MessagePlace place, QueuePoll poll);
 
+    /**
+     * Returns whether a browse of the input queue has missed the message; false if that cannot be told.
+     *
+     * @param messageId empty for any message
+     */
+    default boolean misses(String messageId, QueuePoll poll) {
+        return false;
+    }
+
     /** Returns why it does not try to read one of the port's queues; usually empty. */
     default String leftOut() {
         return "";

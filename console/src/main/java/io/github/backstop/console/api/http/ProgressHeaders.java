@@ -35,6 +35,8 @@ public final class ProgressHeaders {
     /** A sentence for the user, URL-encoded. */
     public static final String NOTICE = "X-Backstop-Notice";
     public static final String JOB = "X-Backstop-Job";
+    /** After a start that has left a port down: its diagnosis, URL-encoded. */
+    public static final String DIAGNOSIS = "X-Backstop-Diagnosis";
     /** On a refusal that {@code permanently=true} would overcome. */
     static final String NO_TRASH = "X-Backstop-No-Trash";
     /** {@code passed} or {@code failed}. */
@@ -56,6 +58,9 @@ public final class ProgressHeaders {
 
     /** They must come last, because the command takes the first notice for the progress. */
     static void addTold(HttpServletRequest request, MultivaluedMap<String, Object> headers) {
+        if (request.getAttribute(DIAGNOSIS) instanceof String diagnosis) {
+            headers.add(DIAGNOSIS, notice("%s", diagnosis));
+        }
         if (request.getAttribute(NOTICE) instanceof String[] sentences) {
             Stream.of(sentences).filter(text -> !text.isEmpty())
                     .forEach(text -> headers.add(NOTICE, notice("%s", text)));

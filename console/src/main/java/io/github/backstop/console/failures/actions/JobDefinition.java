@@ -62,6 +62,12 @@ record JobDefinition(String id, Action action, boolean dryRun, String operator, 
                 leftOut, code);
     }
 
+    /** For an edit, whose item has the trash queue as its target. */
+    JobDefinition sendingTo(String target) {
+        return new JobDefinition(id, action, dryRun, operator, perSecond, keep, total, Map.of(target, total), ports,
+                actors, started, leftOut, code);
+    }
+
     JobDefinition keeping(Duration period) {
         return new JobDefinition(id, action, dryRun, operator, perSecond, period, total, targets, ports, actors,
                 started, leftOut, code);

@@ -32,7 +32,8 @@ final class KeptOriginal {
         stored = new StoredJobs(database);
         item = original;
         job = JobDefinition.ofAll(Action.EDIT, edit.operator(), List.of(item), context.indexer().now())
-                .keeping(TrashQueues.period());
+                .keeping(TrashQueues.period()).sendingTo(edit.target()
+                        + (edit.targetManager().isEmpty() ? "" : "@" + edit.targetManager()));
     }
 
     String job() {

@@ -124,12 +124,12 @@ public record JobPage(Visit visit, JobStatus status, List<NewFailures> newFailur
     }
 
     public boolean followsMessages() {
-        return isResend(status);
+        return status.checkedAt().isPresent();
     }
 
     /** Resent messages may fail again after the job has ended, so its page keeps refreshing for a while. */
     public boolean isLive() {
-        return mayCancel() || (isResend(status)
+        return mayCancel() || (followsMessages()
                 && status.ended().filter(end -> end.plus(WATCH_AFTER_RESEND).isAfter(Instant.now())).isPresent());
     }
 

@@ -15,6 +15,7 @@ import io.github.backstop.fleet.ports.QueueFigures;
 import io.github.backstop.port.management.SavedSettings;
 import io.github.backstop.port.status.Condition;
 import io.github.backstop.port.status.PortStatus.Stopper;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -30,6 +31,9 @@ import java.util.stream.Stream;
  */
 public record PortRow(PortSignals signals, QueueFigures queues, ActivityChart chart, String handled, FleetPort fleet,
         Source source, Optional<SavedSettings> saved) {
+
+    /** A page asks every two seconds, so figures of up to this age are as live as they can be. */
+    private static final Duration LIVE = Duration.ofSeconds(5);
 
     /** Without a source, the signals hold little more than the port's name. */
     public enum Source { THIS_SERVER, OTHER_SERVER, NONE }
@@ -70,6 +74,17 @@ public record PortRow(PortSignals signals, QueueFigures queues, ActivityChart ch
 
     public MessageCount waiting() {
         return queues.waiting();
+    }
+
+    /** Returns when its queues were read, if that is longer ago than a live page suggests. */
+    public Optional<Instant> outdatedSince() {
+        return queues.polledAt().filter(at -> at.isBefore(Instant.now().minus(LIVE)));
+    }
+
+    /** Changes whenever a list of its messages may have. */
+    public String queuesVersion() {
+        return waiting().value() + " " + backedOut().value() + " " + deadLettered().value() + " "
+                + port().rolledBack() + " " + oldest().map(Instant::toString).orElse("");
     }
 
     public MessageCount backedOut() {
@@ -144,8 +159,7 @@ public record PortRow(PortSignals signals, QueueFigures queues, ActivityChart ch
 
     /** Returns the most urgent first; none for a healthy port. */
     public List<Diagnosis> diagnoses() {
-        List<Diagnosis> all = Diagnoses.of(fleet);
-        return !isHandled() ? all : Stream.concat(Stream.of(Diagnoses.readyToStart()), all.stream().skip(1)).toList();
+        return Diagnoses.of(fleet);
     }
 
     public boolean isHandled() {
@@ -210,7 +224,7 @@ public record PortRow(PortSignals signals, QueueFigures queues, ActivityChart ch
     }
 
     public boolean isBlocked() {
-        return isExplained() && port().hasMessageInItsWay() && handled.isEmpty();
+        return isExplained() && port().hasMessageInItsWay();
     }
 
     /** The provider's client does not report the messages that it moves. */

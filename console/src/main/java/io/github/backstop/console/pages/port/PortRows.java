@@ -21,6 +21,7 @@ import io.github.backstop.fleet.ports.PortView;
 import io.github.backstop.fleet.ports.Ports;
 import io.github.backstop.fleet.ports.QueueFigures;
 import io.github.backstop.port.management.SavedSettings;
+import io.github.backstop.port.status.StatusDetails.Trait;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.time.Instant;
@@ -91,7 +92,7 @@ public class PortRows {
 
     public PortPage page(Visit visit) {
         String name = visit.get("name");
-        Map<String, PortSignals> own = ownPorts();
+        Map<String, PortSignals> own = byName(ports.withQueuesOf(name));
         FleetView all = fleet.view(own.values().stream().map(PortSignals::view).toList());
         FleetPort port = all.allPorts().stream().filter(one -> one.name().equals(name)).findFirst()
                 .orElseThrow(() -> new NoSuchElementException(name));
@@ -115,7 +116,11 @@ public class PortRows {
     }
 
     private Map<String, PortSignals> ownPorts() {
-        return ports.withQueues().stream()
+        return byName(ports.withQueues());
+    }
+
+    private static Map<String, PortSignals> byName(List<PortSignals> all) {
+        return all.stream()
                 .collect(Collectors.toMap(port -> port.view().name(), port -> port, (first, second) -> first));
     }
 
@@ -155,7 +160,7 @@ public class PortRows {
         if (counts.isEmpty() && port.members().size() < 2
                 && failures.queues().stream().anyMatch(queue -> queue.deadLetter() && queue.ports().contains(name))) {
             return new QueueFigures(figures.waiting(), figures.backedOut(), MessageCount.of(messages.deadLetters(name)),
-                    figures.oldest(), "", 0);
+                    figures.oldest(), "", 0, figures.polledAt());
         }
         try {
             return counts.flatMap(FailureOverview.PortCounts::oldest)
@@ -167,7 +172,7 @@ public class PortRows {
     }
 
     private String handled(PortView port) {
-        if (!port.hasMessageInItsWay()) {
+        if (!port.details().has(Trait.MESSAGE_GONE)) {
             return "";
         }
         return Arrays.stream(ports.history(port.name())).map(PortEvent::of)

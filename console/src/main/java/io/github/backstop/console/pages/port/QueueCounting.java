@@ -35,7 +35,7 @@ final class QueueCounting {
                         .orElseGet(() -> MessageCount.of(port.backout())),
                 own.map(known -> MessageCount.of(known.deadLettered())).orElse(MessageCount.UNKNOWN),
                 Stream.concat(oldestFailed.stream(), port.input().map(QueueSignal::oldest).stream())
-                        .min(Comparator.naturalOrder()), "", 0);
+                        .min(Comparator.naturalOrder()), "", 0, port.input().map(QueueSignal::sampledAt));
     }
 
     static QueueReport report(String port, QueueFigures figures, FailureOverview failures) {

@@ -72,12 +72,6 @@ public final class Diagnoses {
         return new Diagnoses(port.failing().condition(), "", "", port.figures()).failures().failing();
     }
 
-    /** An operator has dealt with the message that stopped the port. */
-    public static Diagnosis readyToStart() {
-        return new Diagnosis("ready to start", "messages wait on the queue",
-                new Advice("start", "start the port"), "");
-    }
-
     private Diagnosis make() {
         if (status.awaits(Wait.RECOVERY) && (status.isStarted() || status.awaits(Wait.DELIVERIES))) {
             return awaitingRecovery();
@@ -89,15 +83,14 @@ public final class Diagnoses {
             case REFUSED -> new Diagnosis("its bean was refused", WITHOUT_SERVER,
                     new Advice("redeploy", "correct the cause, and deploy the bean again"), cause());
             case STALLED -> stalled();
-            case STOPPED -> stopped();
+            case STOPPED -> isReadyToStart() ? readyToStart() : stopped();
             case HALF_OPEN -> new Diagnosis("trying one message after a stop",
                     outlook("the port starts if that message succeeds, and stops again if it fails"),
                     new Advice("wait", "wait for the result"), "");
             case PAUSED -> failures().paused();
             case RECOVERING -> status.awaits(Wait.OUTAGE_CHECK) ? failures().checking() : disconnected();
             case RETRYING -> failures().retrying();
-            case STARTING -> say("starting", "the port delivers once it has connected",
-                    new Advice("check-network", "if this lasts, check the queue manager and the network"));
+            case STARTING -> starting();
             case STOPPING -> stopping();
             case PROBLEM -> new Diagnosis("started, but with a problem", "the port delivers what it can",
                     details.has(Trait.HUNG_DELIVERY) ? endHang() : REMOVE_CAUSE, ownReason());
@@ -131,6 +124,25 @@ public final class Diagnoses {
 
     private FailureDiagnoses failures() {
         return new FailureDiagnoses(details, figures.failing(), cause());
+    }
+
+    /** A port that resumes after a wait still has the cause of that wait, which is over. */
+    private Diagnosis starting() {
+        return new Diagnosis("starting", outlook("the port delivers once it has connected"),
+                new Advice("check-network", "if this lasts, check the queue manager and the network"),
+                status.state() == PortStatus.State.RECOVERING ? "" : cause());
+    }
+
+    /** After several failures in a row, the last message is not the whole cause. */
+    private boolean isReadyToStart() {
+        return details.has(Trait.MESSAGE_GONE) && !details.has(Trait.NON_DURABLE)
+                && status.stoppedBy() != Stopper.SEQUENTIAL_FAILURES;
+    }
+
+    private Diagnosis readyToStart() {
+        return new Diagnosis("ready to start",
+                "the message that stopped the port is no longer in its way, and the others wait on the queue",
+                new Advice("start", "start the port"), "");
     }
 
     private Diagnosis stopping() {

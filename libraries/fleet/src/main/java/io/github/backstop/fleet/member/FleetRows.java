@@ -35,8 +35,8 @@ final class FleetRows {
     private static final String CONDITION =
             "state, stopped_by, label, tone, summary, may_start, may_stop, stop_scope, waits_for, traits, fault, "
             + "remedy, facts";
-    private static final List<String> FIGURES =
-            List.of("delivered", "committed", "rolled_back", "moved", "active_sessions", "maximum_sessions");
+    private static final List<String> FIGURES = List.of("delivered", "committed", "rolled_back", "moved",
+            "moved_by_operators", "active_sessions", "maximum_sessions");
     /** In the order of {@link #columns}, which ends with the key. */
     private static final String REPORTED = "application, destination, reason, stall, " + CONDITION + ", "
             + String.join(", ", FIGURES) + ", retrying, failing, first_move, cause, flows";
@@ -126,8 +126,8 @@ final class FleetRows {
             condition.summary(), condition.mayStart(), condition.mayStop(), condition.status().scope().name(),
             condition.status().waitNames(), condition.details().traitNames(), condition.details().fault().problem(),
             condition.details().fault().remedy(), facts(report),
-            figures.delivered(), figures.committed(),
-            figures.rolledBack(), figures.moved(), figures.activeSessions(), figures.maximumSessions(),
+            figures.delivered(), figures.committed(), figures.rolledBack(), figures.moved(),
+            figures.movedByOperators(), figures.activeSessions(), figures.maximumSessions(),
             figures.retrying(), figures.failing().count(), figures.failing().firstMoveTime(),
             condition.status().cause(), report.flows(), server, report.port()};
     }
@@ -234,6 +234,7 @@ final class FleetRows {
         return new PortFigures(row.getLong("delivered"), row.getLong("committed"), row.getLong("rolled_back"),
                 row.getLong("moved"), row.getLong("active_sessions"), row.getLong("maximum_sessions"),
                 row.getLong("retrying"), row.getLong("retrying_sum"),
-                FailingMessages.of(row.getLong("failing"), row.getString("first_move")));
+                FailingMessages.of(row.getLong("failing"), row.getString("first_move")),
+                row.getLong("moved_by_operators"));
     }
 }

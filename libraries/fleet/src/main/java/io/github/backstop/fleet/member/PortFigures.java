@@ -11,19 +11,20 @@ import io.github.backstop.port.status.FailingMessages;
  * @param retryingSum the same, but of several servers the sum
  */
 public record PortFigures(long delivered, long committed, long rolledBack, long moved, long activeSessions,
-        long maximumSessions, long retrying, long retryingSum, FailingMessages failing) {
+        long maximumSessions, long retrying, long retryingSum, FailingMessages failing, long movedByOperators) {
 
-    static final PortFigures NONE = new PortFigures(0, 0, 0, 0, 0, 0, 0, 0, FailingMessages.NONE);
+    static final PortFigures NONE = new PortFigures(0, 0, 0, 0, 0, 0, 0, 0, FailingMessages.NONE, 0);
 
     static PortFigures of(PortView port) {
         return new PortFigures(port.delivered(), port.committed(), port.rolledBack(), port.mover().moved(),
                 port.activeSessions(), port.maximumSessions(), port.waiting().total(), port.waiting().total(),
-                port.failing());
+                port.failing(), port.mover().movedByOperators());
     }
 
     PortFigures plus(PortFigures other) {
         return new PortFigures(delivered + other.delivered, committed + other.committed, rolledBack + other.rolledBack,
                 moved + other.moved, activeSessions + other.activeSessions, maximumSessions + other.maximumSessions,
-                Math.max(retrying, other.retrying), retryingSum + other.retryingSum, failing.and(other.failing));
+                Math.max(retrying, other.retrying), retryingSum + other.retryingSum, failing.and(other.failing),
+                movedByOperators + other.movedByOperators);
     }
 }

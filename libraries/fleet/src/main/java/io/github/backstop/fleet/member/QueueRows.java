@@ -46,7 +46,7 @@ final class QueueRows {
     static void answer(Connection connection, SortedMap<String, QueueReport> reports) throws SQLException {
         Sql.batch(connection, "update backstop_port_queues set read_at = current_timestamp, waiting = ?, "
                 + "waiting_capped = ?, backed_out = ?, backed_out_capped = ?, dead_lettered = ?, oldest = ?, "
-                + "cause = ?, cause_count = ?, queues = ?, own = ? where port = ?",
+                + "cause = ?, cause_count = ?, polled_at = ?, queues = ?, own = ? where port = ?",
                 reports.entrySet().stream().map(port -> columns(port.getKey(), port.getValue())).toList());
     }
 
@@ -54,7 +54,8 @@ final class QueueRows {
         QueueFigures figures = report.figures();
         return new Object[] {figures.waiting().value(), figures.waiting().atLeast(), figures.backedOut().value(),
             figures.backedOut().atLeast(), figures.deadLettered().value(), figures.oldest().orElse(null),
-            figures.cause(), figures.causeCount(), text(report.queues()), text(report.own()), port};
+            figures.cause(), figures.causeCount(), figures.polledAt().orElse(null), text(report.queues()),
+            text(report.own()), port};
     }
 
     /** Returns the recent answers by port. */
@@ -69,7 +70,8 @@ final class QueueRows {
                 new MessageCount(row.getLong("waiting"), row.getBoolean("waiting_capped")),
                 new MessageCount(row.getLong("backed_out"), row.getBoolean("backed_out_capped")),
                 MessageCount.of(row.getLong("dead_lettered")), Sql.instant(row, "oldest"), row.getString("cause"),
-                row.getLong("cause_count")), totals(row.getString("queues")), totals(row.getString("own")));
+                row.getLong("cause_count"), Sql.instant(row, "polled_at")),
+                totals(row.getString("queues")), totals(row.getString("own")));
     }
 
     private static String text(List<QueueReport.Total> totals) {

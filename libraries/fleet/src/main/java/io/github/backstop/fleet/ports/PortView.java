@@ -114,8 +114,9 @@ public record PortView(
 
     /** Its stop has to do with one message, which is still on the queue. */
     public boolean hasMessageInItsWay() {
-        return !lastFailedMessageId.isEmpty() && !isNonDurable() && Set.of(Stopper.POISON, Stopper.SEQUENTIAL_FAILURES,
-                Stopper.NO_PLACE_FOR_MESSAGE).contains(status.stoppedBy());
+        return !lastFailedMessageId.isEmpty() && !isNonDurable() && !details.has(StatusDetails.Trait.MESSAGE_GONE)
+                && Set.of(Stopper.POISON, Stopper.SEQUENTIAL_FAILURES, Stopper.NO_PLACE_FOR_MESSAGE)
+                        .contains(status.stoppedBy());
     }
 
     public boolean hasFailure() {

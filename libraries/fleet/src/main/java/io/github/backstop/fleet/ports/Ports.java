@@ -149,6 +149,12 @@ public final class Ports {
         return signals(port).stream().findFirst().orElseThrow(() -> new NoSuchPortException(portName));
     }
 
+    /** As {@link #signals}, with current depths for one port. Asking for all would make it wait for its turn. */
+    public List<PortSignals> withQueuesOf(String portName) {
+        DepthRefresh.run(server, own(List.of(portName)));
+        return signals();
+    }
+
     /** Starts a poll of the port's queues if the last is older, and does not wait for it. */
     public void pollQueues(String portName, Duration maxAge) {
         DepthRefresh.refresh(server, name("name=" + ObjectName.quote(portName)), maxAge.toMillis(), 0);

@@ -35,7 +35,7 @@ class DiagnosisCodeTest {
         return new PortReport("orders", "shop", "ORDERS",
                 new PortCondition(PortStatus.read(status), StatusDetails.read(status), "", true, true),
                 reason, "", false, new PortFigures(count, 0, count, 0, 0, 1, count, count,
-                        new FailingMessages(count, Optional.of(Instant.ofEpochSecond(count)))), 1, "", Map.of());
+                        new FailingMessages(count, Optional.of(Instant.ofEpochSecond(count))), 0), 1, "", Map.of());
     }
 
     private static String code(PortReport... reports) {

@@ -132,7 +132,7 @@ class FlowTest {
     private String at(int second) {
         PortReport own = PortReport.of(ports.view("orders"), "");
         PortReport other = new PortReport("orders", "", "", own.condition(), "", "", true,
-                new PortFigures(0, commitsElsewhere, 0, 0, 0, 0, 0, 0, FailingMessages.NONE), 1, "two", Map.of());
+                new PortFigures(0, commitsElsewhere, 0, 0, 0, 0, 0, 0, FailingMessages.NONE, 0), 1, "two", Map.of());
         flow.sample(new FleetView("one", List.of(), List.of(FleetPort.of(List.of(own, other), Optional.empty(),
                 Optional.empty(), List.of())), List.of(), ""), QUIET, ports.readAt(Instant.ofEpochSecond(second)));
         return flow.stall(ports.view("orders"));

@@ -39,7 +39,9 @@ public record StatusDetails(Set<Trait> traits, Fault fault, Fault failure, Fault
         HUNG_ROLLED_BACK,
         NO_BACKOUT_QUEUE,
         /** A waiting message was seen that expires before its wait is likely to end. */
-        EXPIRING
+        EXPIRING,
+        /** The message at which the port has stopped is no longer in its way. */
+        MESSAGE_GONE
     }
 
     /** Reads what {@link #fields} gives. Any key may be missing. */
