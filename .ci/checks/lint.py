@@ -59,13 +59,27 @@ def checkstyle(files: list[str]) -> list[str]:
                     "-c", CHECKS / "checkstyle.xml", *files)
 
 
+def release_of(source: str) -> str:
+    """The Java release that the build compiles this file for."""
+    pom = ROOT / source.partition(MAIN)[0] / "pom.xml"
+    is_current = pom.exists() and "release>${java.current}<" in pom.read_text(encoding="utf-8")
+    name = "java.current" if is_current else "maven.compiler.release"
+    return re.findall(rf"<{name}>(\d+)<", (ROOT / "pom.xml").read_text(encoding="utf-8"))[0]
+
+
 def error_prone(files: list[str], dependencies: str) -> list[str]:
+    releases = {name: release_of(name) for name in files}
+    return [found for release in sorted(set(releases.values()))
+            for found in compile_checked([name for name in files if releases[name] == release], release, dependencies)]
+
+
+def compile_checked(files: list[str], release: str, dependencies: str) -> list[str]:
     opens = [f"--add-opens=jdk.compiler/com.sun.tools.javac.{name}=ALL-UNNAMED" for name in JAVAC_PACKAGES]
     with tempfile.TemporaryDirectory() as classes:
         # MissingSummary: a Javadoc comment that only explains a parameter is the house style
-        result = run(*JAVA, *opens, "-Duser.language=en", "com.sun.tools.javac.Main", "--release", "17", "-proc:none",
-                     "-Xlint:all,-processing,-serial,-options,-path,-classfile,-try", "-XDcompilePolicy=simple",
-                     "--should-stop=ifError=FLOW", "-processorpath", tool("error-prone"),
+        result = run(*JAVA, *opens, "-Duser.language=en", "com.sun.tools.javac.Main", "--release", release,
+                     "-proc:none", "-Xlint:all,-processing,-serial,-options,-path,-classfile,-try",
+                     "-XDcompilePolicy=simple", "--should-stop=ifError=FLOW", "-processorpath", tool("error-prone"),
                      "-Xplugin:ErrorProne -Xep:MissingSummary:OFF", "-cp", dependencies, "-d", classes, *files)
     # With -Werror, Error Prone would skip every file after the first that has a warning.
     warned = re.search(r"^\d+ warnings?$", result.stdout, re.MULTILINE)
@@ -81,7 +95,8 @@ def main() -> None:
     files = [name for name in new if name in changed]
     problems = checkstyle(files) if files else []
     if sources := affected([name for name in new if MAIN in name], changed, ROOT):
-        # One compilation, because Error Prone starts slowly. The build has checked what each module may use.
+        # One compilation for each release, because Error Prone starts slowly.
+        # The build has checked what each module may use.
         # The demo comes last, because its embedded server contains old versions of libraries.
         modules = sorted({name.partition(MAIN)[0] for name in sources},
                          key=lambda name: (name == "examples/demo", name))

@@ -69,6 +69,10 @@ class Checks(unittest.TestCase):
         [found] = lint.error_prone(self.sources(First=member, Second=member), "")
         self.assertRegex(found, r"(?s)First\.java.*ModifyCollection.*Second\.java.*ModifyCollection")
 
+    def test_a_source_is_checked_for_the_release_of_its_module(self) -> None:
+        self.assertEqual("25", lint.release_of("examples/demo/src/main/java/Any.java"))
+        self.assertEqual("17", lint.release_of("console/src/main/java/Any.java"))
+
     def test_moved_files_are_exempt(self) -> None:
         files = {Path(name).name for name in lint.new_files()}
         self.assertIn("CommandTree.java", files)

@@ -14,6 +14,7 @@
   </modules>
 
   <properties>
+    <!-- The EAR also runs on Payara 6, which does not run on Java 25. -->
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
   </properties>

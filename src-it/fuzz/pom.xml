@@ -17,6 +17,7 @@
     because the fuzzer changes the classes of the JVM it runs in.</description>
 
   <properties>
+    <maven.compiler.release>${java.current}</maven.compiler.release>
     <maven.deploy.skip>true</maven.deploy.skip>
     <!-- For each target, which takes about six seconds more to start: all of them together less than a minute. -->
     <fuzz.duration>2s</fuzz.duration>

@@ -17,6 +17,7 @@
     needs tshark.</description>
 
   <properties>
+    <maven.compiler.release>${java.current}</maven.compiler.release>
     <maven.deploy.skip>true</maven.deploy.skip>
     <!-- the profile leaves the tests of all other modules out -->
     <maven.test.skip>false</maven.test.skip>
