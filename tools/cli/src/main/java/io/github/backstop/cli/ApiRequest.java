@@ -27,7 +27,6 @@ record ApiRequest(String path, String form, boolean input, boolean streamed) {
         if (operands.stream().anyMatch(String::isBlank)) {
             throw new UsageException(verb + " takes " + verb.operands() + ", and none of them may be empty");
         }
-        refuseBoth(parsed, "--wait", "--no-wait");
         refuseBoth(parsed, VerbOption.THIS_SERVER.flag(), VerbOption.FLEET.flag());
         refuseBoth(parsed, VerbOption.THIS_SERVER.flag(), VerbOption.SERVER.flag());
         if (verb.path().contains("{id}")) {

@@ -17,6 +17,8 @@ final class ConsoleClient {
 
     private static final Duration CONNECT = Duration.ofSeconds(10);
     private static final String BEARER = "Bearer ";
+    /** While the console reads its queues. That is enough for millions of messages. */
+    private static final int MOST_ATTEMPTS = 200;
 
     private final URI url;
     private final String authorization;
@@ -62,9 +64,9 @@ final class ConsoleClient {
 
     /** Repeats a request that has done nothing yet. It needs no pause, because the console waits before it refuses. */
     private ConsoleAnswer send(HttpRequest.Builder request) throws IOException, InterruptedException {
-        while (true) {
+        for (int attempt = 1; true; attempt++) {
             ConsoleAnswer answer = new ConsoleAnswer(http.send(request.build(), BodyHandlers.ofInputStream()), timeout);
-            if (answer.status() != 409 || !answer.isRunning()) {
+            if (answer.status() != 409 || !answer.isRunning() || attempt == MOST_ATTEMPTS) {
                 return answer;
             }
             answer.text();

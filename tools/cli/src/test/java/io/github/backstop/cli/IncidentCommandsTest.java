@@ -84,7 +84,7 @@ class IncidentCommandsTest {
         "job-original j1 --binary, GET /api/jobs/j1/original?binary=true",
         "edit-resend a, POST /api/failed-message/edit-and-resend?id=a new body",
         "queue-work P browse Q --json, POST /api/ports/P/queue-work?verb=browse&queue=Q&format=json",
-        "redrive-all P --dry-run --wait, POST /api/ports/P/redrive?dryRun=true"})
+        "redrive-all P --dry-run, POST /api/ports/P/redrive?dryRun=true"})
     void sendsOneRequest(String command, String request) {
         assertThat(run(command)).isEqualTo(ExitCode.DONE);
         assertThat(asked).containsExactly(request);
@@ -103,14 +103,14 @@ class IncidentCommandsTest {
     @ParameterizedTest
     @ValueSource(strings = {"stop A B --server one", "stop A --server one --this-server", "move-failed a --most 0",
         "export-failed --all --fleet --this-server", "redrive-all P --most 00", "queue-work P move Q R --most 0",
-        "resend-failed a --per-second 0.0", "redrive-all P --wait --no-wait"})
+        "resend-failed a --per-second 0.0", "redrive-all P --wait"})
     void aLimitOfZeroOrAContradictionSendsNothing(String command) {
         assertThat(run(command)).isEqualTo(ExitCode.USAGE);
         assertThat(asked).isEmpty();
     }
 
     @ParameterizedTest
-    @CsvSource({"redrive-all P --most 5 --wait, /api/ports/P/redrive, incomplete, REFUSED",
+    @CsvSource({"redrive-all P --most 5, /api/ports/P/redrive, incomplete, REFUSED",
         "redrive-state P --wait, /api/ports/P/redrive, done, DONE", "resend-failed a, /api/jobs/j1, done, DONE",
         "job j1 --wait, /api/jobs/j1, incomplete, REFUSED", "job-undo j0, /api/jobs/j1, incomplete, REFUSED",
         "job-resume j1, /api/jobs/j1, incomplete, REFUSED", "job-undo j0, /api/jobs/j1, done, DONE",
@@ -312,6 +312,15 @@ class IncidentCommandsTest {
         assertThat(run(command)).isEqualTo(ExitCode.REFUSED);
         assertThat(asked.subList(listings, asked.size())).hasSize(3).containsOnly(asked.get(listings));
         assertThat(err.toString(StandardCharsets.UTF_8)).contains("No message matches.");
+    }
+
+    @Test
+    void aConsoleThatNeverFinishesReadingEndsTheCommand() {
+        replies.addAll(Collections.nCopies(500, new Reply(409, "running", "The queues are still being read.")));
+
+        assertThat(run("failed-message a")).isEqualTo(ExitCode.REFUSED);
+        assertThat(asked).hasSize(200);
+        assertThat(err.toString(StandardCharsets.UTF_8)).contains("still being read");
     }
 
     @Test
