@@ -62,8 +62,8 @@ final class JmsMove implements BackoutRequeue.Move {
         if (broken instanceof AnsweredSend.UnansweredException) {
             engine.failed(messageId, Sentence.of(broken.getMessage()));
         } else if (broken instanceof MessageCopy.NotWholeException partial) {
-            engine.failed(messageId, FailureCause.quoting(partial.getCause().toString(), partial.getCause())
-                    .between(partial.lack(), MessageCopy.NotWholeException.REMEDY));
+            engine.failed(messageId,
+                    partial.withCause(FailureCause.quoting(partial.getCause().toString(), partial.getCause())));
         } else if (broken != null) {
             engine.notConnected(messageId, broken);
         } else if (end instanceof Step.Commit where && outcome == DeliveryOutcome.COMMITTED) {

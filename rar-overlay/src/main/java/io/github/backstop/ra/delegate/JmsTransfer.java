@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.delegate;
 
+import io.github.backstop.common.privacy.Sentence;
 import io.github.backstop.formats.ReasonCode;
 import io.github.backstop.port.journal.JournalRecorder;
 import io.github.backstop.port.message.MessageRefusedException;
@@ -186,8 +187,7 @@ final class JmsTransfer {
         } catch (NotConnectedException | UnansweredException e) {
             throw e;
         } catch (MessageCopy.NotWholeException e) {
-            throw new MessageRefusedException(e.lack() + e.getCause().getClass().getName()
-                    + MessageCopy.NotWholeException.REMEDY);
+            throw new MessageRefusedException(e.withCause(Sentence.of(e.getCause().getClass().getName())).whole());
         } catch (JMSException | RuntimeException e) {
             AdapterMessage.PUT_REFUSED.log(port, "message " + JmsTraits.idOf(message), to, e);
             throw new PutRefusedException(to, e);

@@ -24,6 +24,11 @@ public final class ErrorCodes {
         return codes.toString();
     }
 
+    /** Returns the name of a class with the codes that {@link #of} gave. Neither can quote a message. */
+    public static String outline(String exceptionClass, String codes) {
+        return codes.isEmpty() ? exceptionClass : exceptionClass + " [" + codes + "]";
+    }
+
     private static Optional<String> code(Throwable thrown, String getter) {
         try {
             Object code = Getters.call(thrown, getter);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.requeue.jms;
 
+import io.github.backstop.common.privacy.Sentence;
 import io.github.backstop.platform.ProviderNames;
 import jakarta.jms.BytesMessage;
 import jakarta.jms.JMSException;
@@ -30,22 +31,23 @@ public record MessageCopy(String subject, ObjectReader objects) {
     private static final int CHUNK = 64 * 1024;
     /** The message must stay where it is, because a copy would lack a part of it. No other queue can help. */
     public static final class NotWholeException extends JMSException {
-        /** What its message says after the cause. */
-        public static final String REMEDY =
-                "; let the bean process the message, or move it with the provider's own tools";
         private static final long serialVersionUID = 1L;
 
         private final String lack;
 
         NotWholeException(String lack, Throwable cause) {
-            super(lack + cause + REMEDY);
+            super(explain(lack, Sentence.of(cause.toString())).whole());
             this.lack = lack;
             initCause(cause);
         }
 
-        /** Returns what its message says before the cause. */
-        public String lack() {
-            return lack;
+        /** Returns its message, with these words for the cause, whose own text may quote the message. */
+        public Sentence withCause(Sentence cause) {
+            return explain(lack, cause);
+        }
+
+        private static Sentence explain(String lack, Sentence cause) {
+            return cause.between(lack, "; let the bean process the message, or move it with the provider's own tools");
         }
     }
 

@@ -134,10 +134,10 @@ public record ExceptionChain(List<Link> links, int mqReason) {
                 name = link.exceptionClass();
             }
             if (!link.codes().isEmpty()) {
-                codes = " [" + link.codes() + "]";
+                codes = link.codes();
             }
         }
-        return name + codes;
+        return ErrorCodes.outline(name, codes);
     }
 
     /** Returns what the wrappers add to the root cause, innermost first. */
