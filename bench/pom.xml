@@ -16,6 +16,7 @@
     mvn -Pbench -pl bench -am.</description>
 
   <properties>
+    <maven.compiler.release>${java.current}</maven.compiler.release>
     <maven.deploy.skip>true</maven.deploy.skip>
     <maven.javadoc.skip>true</maven.javadoc.skip>
     <!-- the allocation test counts bytes after escape analysis -->
