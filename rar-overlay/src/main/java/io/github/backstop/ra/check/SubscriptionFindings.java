@@ -6,12 +6,12 @@ import io.github.backstop.common.privacy.Sentence;
 import io.github.backstop.connector.authority.Authority;
 import io.github.backstop.connector.authority.AuthorityProbe;
 import io.github.backstop.connector.authority.Feature;
-import io.github.backstop.connector.authority.Grantee;
 import io.github.backstop.connector.authority.Resource;
 import io.github.backstop.port.check.Finding;
 import io.github.backstop.port.check.Rule;
 import io.github.backstop.port.explain.Remedy;
 import io.github.backstop.port.status.SubscriptionQueues;
+import io.github.backstop.ra.inbound.ManagedQueue;
 import io.github.backstop.ra.mq.MqConnections;
 import io.github.backstop.ra.mq.MqFailure;
 import java.util.List;
@@ -46,8 +46,8 @@ public final class SubscriptionFindings {
         }
         String lost = missing.contains(Authority.INQ) ? "see its depths or act on its publications"
                 : "use every action on its publications, such as Resend";
-        Grantee user = Grantee.user(connections.user().isBlank() ? "<MCAUSER of the channel>" : connections.user());
         return List.of(Rule.SUBSCRIPTION_ACCESS.of(subject, "its user lacks " + Authority.list(missing) + " on the "
-                + "subscription's queue, so operators cannot " + lost, Remedy.run(user.grant(resource, queue, needed))));
+                + "subscription's queue, so operators cannot " + lost,
+                Remedy.run(ManagedQueue.grant(connections, queue))));
     }
 }

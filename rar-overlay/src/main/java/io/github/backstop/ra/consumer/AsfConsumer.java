@@ -5,6 +5,7 @@ import com.ibm.mq.MQException;
 import com.ibm.mq.constants.CMQC;
 import com.ibm.mq.jakarta.jms.MQDestination;
 import com.ibm.msg.client.jakarta.wmq.WMQConstants;
+import io.github.backstop.port.config.RequeueEngine;
 import io.github.backstop.port.rules.ConsumerChoice;
 import io.github.backstop.port.verdict.EngineChoice;
 import io.github.backstop.port.verdict.RequeueRule;
@@ -13,6 +14,8 @@ import io.github.backstop.ra.inbound.DeliveryLoop;
 import io.github.backstop.ra.inbound.DescriptorBrowser;
 import io.github.backstop.ra.inbound.Finder;
 import io.github.backstop.ra.inbound.JmsLookup;
+import io.github.backstop.ra.inbound.ManagedQueue;
+import io.github.backstop.ra.inbound.PooledSession;
 import io.github.backstop.ra.inbound.PortQueue;
 import io.github.backstop.ra.inbound.PortTopic;
 import io.github.backstop.ra.inbound.QueueAccess;
@@ -39,10 +42,16 @@ public record AsfConsumer(boolean receivesDirectly) implements ConsumerType {
 
     /**
      * Gives way to the port's own consumer where this one would move messages before the port can. That one cannot
-     * serve several sessions on an exclusive queue, and it gets messages by id.
+     * serve several sessions on an exclusive queue, and it gets messages by id. A non-durable subscriber gets
+     * {@link SubscriberSessions} where this one's first move would fail.
      */
     @Override
-    public ConsumerType forQueue(DeliveryLoop loop, QueueAccess access, boolean xa) {
+    public ConsumerType forQueue(DeliveryLoop loop, PooledSession first, QueueAccess access, boolean xa)
+            throws JMSException {
+        if (loop.source().destination() instanceof PortTopic topic && topic.isNonDurable()
+                && loop.settings().engine() != RequeueEngine.IBM && !ManagedQueue.opensByName(loop.source(), first)) {
+            return new SubscriberSessions(topic.sharedBySessions());
+        }
         if (!(loop.source().destination() instanceof PortQueue queue)
                 || !EngineChoice.dependsOnQueue(loop.settings())) {
             return this;

@@ -7,8 +7,8 @@ import io.github.backstop.ra.inbound.ConsumerType;
 import io.github.backstop.ra.inbound.DeliveryLoop;
 import io.github.backstop.ra.inbound.Finder;
 import io.github.backstop.ra.inbound.MessageSource;
+import io.github.backstop.ra.inbound.PooledSession;
 import io.github.backstop.ra.inbound.QueueAccess;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.LongSupplier;
@@ -23,7 +23,6 @@ public record MarkingConsumer(Supplier<Optional<List<String>>> selectors, boolea
                               LongSupplier millis) implements ConsumerType {
 
     public static final String NAME = "the port's own connection consumer";
-    private static final Duration RECEIVE_TIMEOUT = Duration.ofSeconds(5);
 
     @Override
     public String name() {
@@ -42,13 +41,13 @@ public record MarkingConsumer(Supplier<Optional<List<String>>> selectors, boolea
      * no message either, and IBM's consumer serves it on one connection fewer, if the bean has a global transaction.
      */
     @Override
-    public ConsumerType forQueue(DeliveryLoop loop, QueueAccess access, boolean xa) {
+    public ConsumerType forQueue(DeliveryLoop loop, PooledSession first, QueueAccess access, boolean xa) {
         PortSettings settings = loop.settings();
         new ClientsThreshold(loop.source(), loop.activation()).check();
         if (loop.mode().delaysMessages() || !settings.messageRetention()) {
             return this;
         } else if (access.exclusive()) {
-            return new NonAsfConsumer(RECEIVE_TIMEOUT, true, false, false);
+            return new NonAsfConsumer(NonAsfConsumer.USUAL_TIMEOUT, true, false, false);
         }
         boolean ordered = loop.mode().isOrdered();
         return ordered && xa && settings.engine() == RequeueEngine.AUTO ? new AsfConsumer(receivesDirectly) : this;

@@ -24,6 +24,9 @@ import java.util.stream.Stream;
 public record NonAsfConsumer(Duration timeout, boolean rollbackEnabled, boolean nonDurable, boolean batches)
         implements ConsumerType {
 
+    /** For a port that gets such sessions without nonASFTimeout. */
+    static final Duration USUAL_TIMEOUT = Duration.ofSeconds(5);
+
     @Override
     public String name() {
         return "sessions of the port's own (nonASFTimeout)";

@@ -112,7 +112,9 @@ final class PoisonSweep {
             open(queue, null);
             target = examine(queue, null);
         } catch (JMSException | MQException e) {
-            InboundLog.MOVES_REPEATED.log(loop.source().port(), MqFailure.of(e).text());
+            if (!loop.source().destination().isNonDurable()) { // no grant can name that queue
+                InboundLog.MOVES_REPEATED.log(loop.source().port(), MqFailure.of(e).text());
+            }
             target = nothing();
         }
     }

@@ -42,12 +42,18 @@ public interface ConsumerType {
     }
 
     /** Returns the type to use, now that the queue is known. In a global transaction, all types' sessions are alike. */
-    default ConsumerType forQueue(DeliveryLoop loop, QueueAccess access, boolean xa) {
+    default ConsumerType forQueue(DeliveryLoop loop, PooledSession first, QueueAccess access, boolean xa)
+            throws JMSException {
         return this;
     }
 
     /** Returns whether every session waits for messages itself, so that all must be open. */
     default boolean needsAllSessions() {
+        return false;
+    }
+
+    /** Returns whether its sessions share a subscription that ends when the last of them closes. */
+    default boolean sharesSubscription() {
         return false;
     }
 

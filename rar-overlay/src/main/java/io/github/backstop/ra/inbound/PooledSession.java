@@ -27,6 +27,7 @@ public final class PooledSession {
     private final MessageSource source;
     private final PortTime time;
     private final Map<String, MessageConsumer> kept = new HashMap<>(); // by selector
+    private PortDestination destination;
     private MessageConsumer consumer;
     private String selector; // of the consumer
     private boolean hasBuffers;
@@ -44,6 +45,7 @@ public final class PooledSession {
         this.lender = lender;
         this.local = local;
         this.source = source;
+        destination = source.destination();
         lastGetNanos = time.nanos();
     }
 
@@ -113,6 +115,11 @@ public final class PooledSession {
         return localBranch == null ? resource.isIdle() : localBranch.finish();
     }
 
+    /** Replaces the port's destination. Call it before the first consumer opens. */
+    public void receiveFrom(PortDestination other) {
+        destination = other;
+    }
+
     /** Returns the session's own consumer of the port's destination, and opens it if necessary. */
     public MessageConsumer consumer() throws JMSException {
         return consumer == null ? consumer(source.selector()) : consumer;
@@ -124,7 +131,7 @@ public final class PooledSession {
             closeConsumer();
         }
         if (consumer == null) {
-            consumer = source.destination().consumer(session, wanted);
+            consumer = destination.consumer(session, wanted);
             selector = wanted;
         }
         return consumer;
@@ -134,7 +141,7 @@ public final class PooledSession {
     public MessageConsumer keptConsumer(String wanted) throws JMSException {
         MessageConsumer open = kept.get(wanted);
         if (open == null) {
-            open = source.destination().consumer(session, wanted);
+            open = destination.consumer(session, wanted);
             kept.put(wanted, open);
         }
         return open;

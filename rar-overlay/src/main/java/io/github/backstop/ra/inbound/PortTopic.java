@@ -16,6 +16,7 @@ import jakarta.jms.Session;
 import jakarta.jms.Topic;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.UUID;
 
 /**
  * A topic, by a subscription of one of the four kinds.
@@ -25,6 +26,13 @@ import java.util.Optional;
  */
 public record PortTopic(Topic topic, SubscriptionSettings subscription, SourceQueue origin,
                         Optional<BacklogGuard> guard) implements PortDestination {
+
+    /** Returns a non-durable subscription that several sessions can open. Others join it only if they could before. */
+    public PortTopic sharedBySessions() {
+        return subscription.shared() ? this : new PortTopic(topic,
+                new SubscriptionSettings(subscription.topic(), false, true, "backstop-" + UUID.randomUUID()), origin,
+                guard);
+    }
 
     /** Call it before the connection subscribes. See {@link BacklogGuard#requireNoLoss}. */
     void requireNoLoss(MqConnections connections, Connection connection) throws MQException {

@@ -206,7 +206,9 @@ final class SessionSupply {
 
     private void replace(PooledSession session, ContextLoader.JmsCall<PooledSession> successor) {
         // Closing a consumer waits for the connection consumer's thread, which may be waiting for the replacement.
-        boolean closesLast = loop.type().loadsSessions() && session.hasDirectConsumer();
+        // A shared subscription would end with its only session.
+        boolean closesLast = (loop.type().loadsSessions() && session.hasDirectConsumer())
+                || loop.type().sharesSubscription();
         try {
             if (!closesLast) {
                 connection.discard(session);

@@ -186,13 +186,12 @@ class QueueManagerScriptTest {
                 "queue-work", "empty", "DELETE SUB", "start the publishers");
     }
 
-    @ParameterizedTest
-    @CsvSource({"NonDurable, 5000", "Durable,"})
-    void aSubscriberThatCanHaveNoGrantMovesThroughItsSubscription(String durability, String timeout) throws Exception {
-        subscribe("prices", durability);
+    @Test
+    void aNonDurableSubscriberKeepsItsConsumer() throws Exception {
+        subscribe("prices", "NonDurable");
 
         assertThat(cell.plan().ports()).singleElement()
-                .satisfies(port -> assertThat(port.activation().get("nonASFTimeout")).isEqualTo(timeout));
+                .satisfies(port -> assertThat(port.activation()).doesNotContainKey("nonASFTimeout"));
     }
 
     @Test

@@ -54,10 +54,9 @@ final class AuthorityChecks {
     void checkNamedObjects() {
         options.objects().forEach((resource, names) -> names.forEach(name -> checkNamed(resource, name)));
         if (options.checked().contains(Feature.SUBSCRIPTION)) {
-            report.accept(Finding.warning(Feature.SUBSCRIPTION.id(), "it needs "
+            report.accept(Finding.warning(Feature.SUBSCRIPTION.id(), "a durable subscriber needs "
                     + Feature.SUBSCRIPTION.describe(Resource.SUBSCRIPTION_QUEUE, "") + " to move a publication, which "
-                    + "doctor cannot test. DISPLAY SUB names a durable subscription's queue. A non-durable one gets a "
-                    + "new queue at each start, so give its port nonASFTimeout instead",
+                    + "doctor cannot test. DISPLAY SUB names that queue. A non-durable subscriber needs no such grant",
                     grantee.grant(Resource.SUBSCRIPTION_QUEUE, SUBSCRIPTION_QUEUE,
                             needed(Resource.SUBSCRIPTION_QUEUE))));
         }

@@ -7,9 +7,6 @@ import com.ibm.msg.client.jakarta.jms.JmsPropertyContext;
 import com.ibm.msg.client.jakarta.wmq.WMQConstants;
 import io.github.backstop.connector.SubscriptionInquiry;
 import io.github.backstop.connector.SubscriptionInquiry.Answer;
-import io.github.backstop.connector.authority.AuthorityProbe;
-import io.github.backstop.connector.authority.Feature;
-import io.github.backstop.connector.authority.Resource;
 import io.github.backstop.port.management.ListenerPortMXBean;
 import jakarta.jms.Connection;
 import jakarta.jms.JMSException;
@@ -42,36 +39,23 @@ final class TopicProbes {
             Session session = connection.createSession(true, Session.SESSION_TRANSACTED);
             int threshold = threshold(scratch,
                     SubscriptionInquiry.ofNonDurable(scratch.manager(), topic(scratch, session).getBaseTopicName()));
-            boolean byName = mayOpenItsQueue(scratch, session);
             ScenarioBean bean = new ScenarioBean(ScratchMessages.GOOD);
-            String reason = deliver(scratch, session, bean, threshold, byName);
+            String reason = deliver(scratch, session, bean, threshold);
             List<String> moved = removeMoved(scratch, session);
             ProbeFailure.unless(moved.equals(List.of(ScratchMessages.POISON))
                     && bean.failedDeliveries().equals(IntStream.rangeClosed(1, threshold).boxed().toList()),
                     "the failed deliveries had the counts " + bean.failedDeliveries() + ", and " + scratch.backout()
                             + " got " + moved + ". " + reason);
-            return "after " + threshold + " XA rollbacks the model queue's BOTHRESH moved the publication"
-                    + (byName ? "" : ", with nonASFTimeout. A port needs that if it may not open its queue by name");
-        }
-    }
-
-    /** IBM's connection consumer opens the subscription's queue by name for a move. */
-    private static boolean mayOpenItsQueue(Scratch scratch, Session session) throws JMSException, ProbeFailure {
-        try (MessageConsumer subscriber = session.createConsumer(topic(scratch, session))) {
-            return new AuthorityProbe(scratch.manager(), Resource.SUBSCRIPTION_QUEUE, queueOf(subscriber))
-                    .missing(Feature.SUBSCRIPTION.on(Resource.SUBSCRIPTION_QUEUE)).isEmpty();
+            return "after " + threshold + " XA rollbacks the model queue's BOTHRESH moved the publication";
         }
     }
 
     /** Returns the port's reason, if it has stopped. */
-    private static String deliver(Scratch scratch, Session session, ScenarioBean bean, int threshold, boolean byName)
+    private static String deliver(Scratch scratch, Session session, ScenarioBean bean, int threshold)
             throws JMSException, MQException, InterruptedException {
         Map<String, String> properties = new HashMap<>(scratch.properties());
         properties.putAll(Map.of("destination", scratch.options().topic().orElseThrow(), "destinationType",
                 Topic.class.getName(), "maximumRetries", String.valueOf(threshold + 1), "recoveryRetries", "0"));
-        if (!byName) {
-            properties.put("nonASFTimeout", "500");
-        }
         try (StandalonePort server = new StandalonePort(bean)) {
             ListenerPortMXBean port = server.start(properties);
             Scratch.await(scratch.timeout(), () -> port.getState().equals("STARTED") || !port.getStoppedBy().isEmpty());

@@ -7,7 +7,6 @@ import io.github.backstop.migration.plan.Finding.Kind;
 import io.github.backstop.port.rules.PortKind;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Consumer;
 
 /**
  * A port on a topic: the topic of the destination, the client identifier of the connection factory, and durability and
@@ -20,7 +19,6 @@ final class TopicPlan {
             + "NEW.QUEUE, and once the old queue is empty, DELETE SUB for the old one. Then start the publishers";
 
     private static final String DURABLE = "Durable";
-    private static final String RECEIVE_MILLIS = "5000";
 
     private final Findings findings;
     private final ListenerPortConfig port;
@@ -36,30 +34,16 @@ final class TopicPlan {
     /** Of the bean, and what a topic cannot have. */
     void subscription(Map<String, String> activation, Map<String, String> settings) {
         beans.stream().filter(BeanBinding::durable).findFirst().ifPresent(bean -> durable(bean, activation));
-        fitSessions(activation, settings, this::complain);
+        if (PortKind.of(activation, false).needsOneSession()
+                && !settings.getOrDefault("maximumSessions", "1").equals("1")) {
+            settings.put("maximumSessions", "1");
+            complain("has several sessions and NON.ASF.RECEIVE.TIMEOUT, where each session would get each publication; "
+                    + "it is written with one");
+        }
         if (settings.remove("backoutThreshold") != null) {
             settings.remove("backoutRequeueQueue");
             complain("moved publications at their fifth failure; set BOTHRESH and BOQNAME of the model queue "
                     + "that the topic object names");
-        }
-    }
-
-    /**
-     * IBM's connection consumer opens a subscription's queue by name to move a publication, and no grant can name a
-     * non-durable one. Its port would stop there, which ends the subscription. So it receives by itself.
-     */
-    static void fitSessions(Map<String, String> activation, Map<String, String> settings, Consumer<String> report) {
-        boolean durable = DURABLE.equalsIgnoreCase(activation.get("subscriptionDurability"));
-        if (PortKind.of(activation, false).isTopic() && !durable
-                && activation.getOrDefault("nonASFTimeout", "0").equals("0")) {
-            activation.put("nonASFTimeout", RECEIVE_MILLIS);
-            activation.put("nonASFRollbackEnabled", "true");
-        }
-        if (PortKind.of(activation, false).needsOneSession()
-                && !settings.getOrDefault("maximumSessions", "1").equals("1")) {
-            settings.put("maximumSessions", "1");
-            report.accept("has several sessions, but receives with nonASFTimeout, where each session would get each "
-                    + "publication; it is written with one");
         }
     }
 

@@ -25,10 +25,6 @@ final class QueueManagerCommands {
             * A subscription's queue exists once its port has tried to start. Then
             * DISPLAY SUB(*) DEST names it, and backstop check prints its grant.
             """;
-    private static final String NON_DURABLE_NOTE = """
-            * A non-durable subscription gets a new queue at each start, so it has no
-            * grant. Its port needs nonASFTimeout, or it may stop at a poison message.
-            """;
     private static final String TOPIC_BACKOUT_NOTE = """
             * Every subscriber to a topic shares its backout queue. The console needs GET
             * and BROWSE there, which also reach other applications' failed publications.
@@ -87,9 +83,9 @@ final class QueueManagerCommands {
         topic(user, topic, durable ? "SUB,RESUME" : "SUB", true);
         if (durable) { // a generic profile would cover the subscriptions of every application
             grant(user, QUEUE, "<DEST of the subscription of port " + port + ">", CONSUMER_AND_CONSOLE, false);
+            notes.add(DURABLE_NOTE);
         }
         grant(user, QUEUE, "<DEADQ>", PUT_ONLY, false);
-        notes.add(durable ? DURABLE_NOTE : NON_DURABLE_NOTE);
     }
 
     /**
