@@ -101,6 +101,7 @@ class NamedJobsTest extends Incident {
                 .contains("move of queue OTHER: 2 messages");
         assertThat(console.send(MOVE + "OTHER&target=REFUNDS")).startsWith("409").contains("1 of 3", "MQRC_Q_FULL");
         assertThat(console.send(MOVE + "OTHER&target=RETURNS@QM1")).startsWith("409");
+        assertThat(console.send(MOVE + "OTHER&target=ORDERS.TRASH")).startsWith("409").contains("is a trash queue");
         assertThat(console.send(MOVE + "OTHER&target=RETURNS&messageId=ID:" + "12".repeat(24))).startsWith("409")
                 .contains("is not on queue OTHER");
         assertThat(console.send(MOVE + "SHARED&target=RETURNS")).startsWith("200").contains(": 0 messages");

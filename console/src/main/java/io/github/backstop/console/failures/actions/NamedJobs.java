@@ -72,6 +72,7 @@ final class NamedJobs {
         if (target.contains("@")) { // in a job's target, it would start the name of a queue manager
             throw new PortRefusedException("queue " + target + ": an MQ name cannot contain '@'");
         }
+        trashQueues.refuseAsTarget(target);
         NamedMessages found = NamedMessages.in(ports, range, "moved");
         List<JobItem> items = found.items(target);
         JobStatus end = run(define(Action.MOVE, items, ownersOf(range), requester), items);
