@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.stream.Stream;
 
 /** Writes each batch once. */
 final class EntryInserts {
@@ -22,8 +23,9 @@ final class EntryInserts {
     private static final int MAX_TEXT_LENGTH = 8000;
 
     private static final String INSERT = "insert into backstop_entry (kind, occurred_at, server, port, code, summary, "
-            + "operator_name, job, message_id, fingerprint, put_time_hash, origin_queue, bean, delivery_count, "
-            + "exception_class, frame, trace, subscription_queue, is_move) values (" + Sql.placeholders(19) + ")";
+            + "operator_name, job, origin_queue, bean, delivery_count, exception_class, frame, trace, "
+            + "subscription_queue, is_move, message_id, fingerprint, put_time_hash) values (" + Sql.placeholders(19)
+            + ")";
 
     private final String writer = UUID.randomUUID().toString();
     private final String server;
@@ -54,12 +56,11 @@ final class EntryInserts {
                 commits.add(entry);
                 continue;
             }
-            for (String messageId : entry.messageIds()) {
-                MessageKey key = new MessageKey(stored(messageId), key(entry, "fingerprint"));
-                rows.add(row(entry, key));
-                if (entry.deliveryCount() > ATTEMPTS_KEPT && !messageId.isEmpty()) {
-                    looping.put(key, entry.deliveryCount());
-                }
+            String fingerprint = key(entry, "fingerprint");
+            rows.addAll(rows(entry, fingerprint));
+            if (entry.deliveryCount() > ATTEMPTS_KEPT) {
+                entry.messageIds().stream().filter(id -> !id.isEmpty())
+                        .forEach(id -> looping.put(new MessageKey(stored(id), fingerprint), entry.deliveryCount()));
             }
         }
         Sql.batch(connection, INSERT, rows);
@@ -78,16 +79,19 @@ final class EntryInserts {
 
     /** Writes entries in the caller's transaction. They get no fingerprint, which only a failure may have. */
     void insert(Connection connection, List<PendingEntry> entries) throws SQLException {
-        Sql.batch(connection, INSERT, entries.stream().flatMap(entry -> entry.messageIds().stream()
-                .map(id -> row(entry, new MessageKey(stored(id), "")))).toList());
+        Sql.batch(connection, INSERT, entries.stream().flatMap(entry -> rows(entry, "").stream()).toList());
     }
 
-    private Object[] row(PendingEntry entry, MessageKey message) {
-        return new Object[] {entry.get("kind"), entry.at(), server, key(entry, "port"), key(entry, "code"),
-            text(entry, "text"), key(entry, "operator"), key(entry, "job"), message.messageId(), message.fingerprint(),
-            message.putTimeHash(), text(entry, "queue"), text(entry, "bean"), entry.deliveryCount(),
-            text(entry, "exceptionClass"), text(entry, "frame"), text(entry, "trace"), key(entry, "subscriptionQueue"),
-            entry.isOperatorsMove()};
+    /** Reads each field once, because a search for one passes all of the entry's ids. */
+    private List<Object[]> rows(PendingEntry entry, String fingerprint) {
+        Object[] shared = {entry.get("kind"), entry.at(), server, key(entry, "port"), key(entry, "code"),
+            text(entry, "text"), key(entry, "operator"), key(entry, "job"), text(entry, "queue"), text(entry, "bean"),
+            entry.deliveryCount(), text(entry, "exceptionClass"), text(entry, "frame"), text(entry, "trace"),
+            key(entry, "subscriptionQueue"), entry.isOperatorsMove()};
+        return entry.messageIds().stream().map(id -> new MessageKey(stored(id), fingerprint))
+                .map(message -> Stream.concat(Stream.of(shared),
+                        Stream.of(message.messageId(), message.fingerprint(), message.putTimeHash())).toArray())
+                .toList();
     }
 
     /** An action is recorded with the id as its operator wrote it. */

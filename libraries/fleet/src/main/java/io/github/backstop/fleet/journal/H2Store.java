@@ -20,6 +20,7 @@ final class H2Store implements Store {
     /** Below this percentage of live data, a compaction copies up to so many bytes of it. */
     private static final int LEAST_FILL_RATE = 40;
     private static final int MOST_COPIED = 16 << 20;
+    private static final int RESERVED_IDS = 10_000;
 
     /**
      * H2's own shutdown hook would close the file before the last entries are written. With a write delay, H2 can
@@ -117,6 +118,15 @@ final class H2Store implements Store {
     private Connection newConnection() throws SQLException {
         // Without "retry:", interrupting one thread would close the file for all of them.
         return H2Loader.driver().connect("jdbc:h2:retry:" + file + OPTIONS, new Properties());
+    }
+
+    /** H2 writes every changed page whenever it reserves ids, by default for 32 rows. A full disk must still open. */
+    @Override
+    public void tune(Connection connection) throws SQLException {
+        if (!Sql.query(connection, "select 1 from information_schema.columns where table_name = 'backstop_entry' "
+                + "and identity_cache < ?", row -> true, RESERVED_IDS).isEmpty()) {
+            Sql.execute(connection, "alter table backstop_entry alter column id set cache " + RESERVED_IDS);
+        }
     }
 
     /** Without a write delay H2 has no thread for this, and SQL compacts a file only while closing it. */

@@ -122,6 +122,7 @@ final class JournalDatabase {
                 run(connection -> {
                     store.lock(connection);
                     migrations.apply(connection);
+                    store.tune(connection);
                     return null;
                 });
                 closedBy = null;

@@ -21,6 +21,9 @@ interface Store {
     /** Makes other servers wait with migrations and pruning until this transaction ends. */
     default void lock(Connection connection) throws SQLException { }
 
+    /** Runs at each opening, once the tables exist. */
+    default void tune(Connection connection) throws SQLException { }
+
     /** Makes unused space reusable, if the database does not do that itself. Call it about twice a minute. */
     default void compact() throws SQLException { }
 

@@ -118,11 +118,11 @@ final class MqSession implements QueueSession {
 
     @Override
     public Optional<String> export(String queue, String name, String format, OutputStream out) throws IOException {
-        QueueAccessMXBean.MessageHeaders read = access.read(id, queue, name, Integer.MAX_VALUE);
+        QueueAccessMXBean.Exported read = access.export(id, queue, name, format);
         if (read == null) {
             return Optional.empty();
         }
-        for (String piece : access.export(id, format)) {
+        for (String piece : read.pieces()) {
             out.write(piece.getBytes(StandardCharsets.UTF_8));
         }
         return Optional.of(read.name());

@@ -64,8 +64,8 @@ public interface QueueAccessMXBean {
     /** Returns a part of the body that was last read; no bytes past its end. */
     byte[] body(String session, int offset, int length);
 
-    /** Returns the message that was last read, whole, as the pieces of a message file. */
-    List<String> export(String session, String format);
+    /** Returns the named or, for an empty name, the next message in a file's format; null if it is not there. */
+    Exported export(String session, String queue, String name, String format);
 
     /**
      * Resends, moves or deletes messages of one queue in their order, and logs their ids. Several share a unit of work
@@ -96,6 +96,10 @@ public interface QueueAccessMXBean {
 
     /** Tells the port what a job has done with a message of its input queue, such as "was deleted". */
     void noteHandled(String messageId, String text, String operator);
+
+    /** @param pieces of the text, none of which is long */
+    record Exported(String name, List<String> pieces) {
+    }
 
     /** Identifies the queue manager that a session has reached. */
     record QueueManagerInfo(String name, String id, String deadLetterQueue) {

@@ -21,14 +21,14 @@ import java.util.regex.Pattern;
  */
 public record MessageName(String messageId, String qualifier) {
     private static final String PREFIX = "ID:";
-    private static final Pattern SYNTAX = Pattern.compile("ID:(\\p{XDigit}{48})(?:-(\\p{XDigit}{12}))?");
+    private static final Pattern SYNTAX = Pattern.compile("ID:(?!0+$)(\\p{XDigit}{48})(?:-(\\p{XDigit}{12}))?");
     private static final int QUALIFIER_BYTES = 6;
     private static final HexFormat HEX = HexFormat.of();
 
     /** Parses a name; empty if it is malformed, or is MQMI_NONE, which would match any message. */
     public static Optional<MessageName> parse(String text) {
         Matcher parts = SYNTAX.matcher(text == null ? "" : text);
-        if (!parts.matches() || parts.group().matches("ID:0+")) {
+        if (!parts.matches()) {
             return Optional.empty();
         }
         return Optional.of(new MessageName(PREFIX + parts.group(1).toLowerCase(Locale.ROOT),
