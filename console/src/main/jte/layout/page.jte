@@ -53,5 +53,5 @@
       </p>
     </form>
   </dialog>
-  <script type="module" src="${root}assets/console.js?v=6"></script>
+  <script type="module" src="${root}assets/console.js?v=7"></script>
 `)

@@ -4,6 +4,7 @@
 @param String column
 @param String label
 @param String style = ""
-<th class="${style}" aria-sort="${column.equals(order.column()) ? order.direction() : null}">
+@param String hint = null
+<th class="${style}" title="${hint}" aria-sort="${column.equals(order.column()) ? order.direction() : null}">
   <a href="${order.href(column)}">${label}</a>
 </th>

@@ -31,7 +31,7 @@
   <td class="number${row.deadLettered().value() > 0 ? "" : " zero"}" data-label="Dead-lettered">
     @template.port.count(row.deadLettered(), failures)
   </td>
-  <td class="number" data-label="Oldest of these">${row.oldest().map(Format::age).orElse("")}</td>
+  <td class="number" data-label="Oldest of all">${row.oldest().map(Format::age).orElse("")}</td>
   <td class="wide-only">@template.port.chart(row.chart())</td>
   <td class="fill">
     !{RowCause cause = RowCause.of(row);}

@@ -73,10 +73,12 @@
             @template.overview.column(overview.order(), "state", "Condition")
             @if(several)<th class="number" title="On how many servers the port has that condition">Servers</th>@endif
             @template.overview.column(overview.order(), "queue", "Queue", "extra")
-            @template.overview.column(overview.order(), "waiting", "Queued (CURDEPTH)", "number")
+            @template.overview.column(overview.order(), "waiting", "Queued", "number",
+                "CURDEPTH of the input queue")
             @template.overview.column(overview.order(), "backedOut", "Backed out", "number")
             @template.overview.column(overview.order(), "deadLettered", "Dead-lettered", "number")
-            @template.overview.column(overview.order(), "oldest", "Oldest of these", "number")
+            @template.overview.column(overview.order(), "oldest", "Oldest of all", "number",
+                "Of the queued, backed-out and dead-lettered messages")
             <th title="The last 15 minutes">
               <span class="toned good">Commits</span> /
               <span class="toned bad">failures</span></th>

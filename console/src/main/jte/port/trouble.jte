@@ -6,6 +6,7 @@
 @import io.github.backstop.fleet.member.FleetPort
 @import io.github.backstop.fleet.ports.PortStory
 @import io.github.backstop.fleet.ports.QueueSignal
+@import io.github.backstop.port.failure.FailureCause
 @import io.github.backstop.port.status.QueueFill
 @import io.github.backstop.port.status.Reason
 @import java.util.List
@@ -20,7 +21,9 @@
   <section id="${i == 0 ? "trouble" : null}" class="notice stack ${i == 0 ? row.tone() : "warn"}"
            data-key="diagnosis ${i}">
     <h2 class="toned"><bdi>@template.part.sentence(headline)</bdi></h2>
-    @if(!diagnosis.cause().isEmpty())<pre tabindex="0">${row.brief(Format.unqualified(diagnosis.cause()))}</pre>@endif
+    @if(!diagnosis.cause().isEmpty())
+      <pre tabindex="0">${FailureCause.explained(row.brief(Format.unqualified(diagnosis.cause())))}</pre>
+    @endif
     @if(i == 0)
       @template.port.remedy(page.visit(), row, !page.waiting().lists(row.port().lastFailedMessageId()))
     @else

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 import { confirmed, count, dismissToast, toast } from "./dialogs.js";
 import { jobActions } from "./job-actions.js";
-import { portActions } from "./port-actions.js?v=5";
+import { portActions } from "./port-actions.js?v=6";
 import { loadList, poll, startRegions } from "./regions.js";
 import { selectAll, selected, showSelection } from "./selection.js";
 import { localizeTimeFields, localizeTimes } from "./times.js";

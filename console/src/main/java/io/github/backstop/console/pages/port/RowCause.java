@@ -4,6 +4,7 @@ package io.github.backstop.console.pages.port;
 import io.github.backstop.console.pages.html.Format;
 import io.github.backstop.console.pages.html.Link;
 import io.github.backstop.fleet.member.Diagnosis;
+import io.github.backstop.port.failure.FailureCause;
 import io.github.backstop.port.status.Condition;
 import io.github.backstop.port.status.Reason;
 import java.util.ArrayList;
@@ -32,7 +33,8 @@ public record RowCause(List<Part> beside, List<Part> below, boolean opens) {
         List<Part> beside = new ArrayList<>();
         List<Part> below = new ArrayList<>();
         Optional<Diagnosis> diagnosis = row.diagnoses().stream().findFirst();
-        String cause = diagnosis.map(first -> Format.unqualified(first.cause())).orElse("");
+        String cause = diagnosis.map(first -> Format.unqualified(FailureCause.explained(first.cause())))
+                .orElse("");
         List<Part> lead = diagnosis.map(first -> List.of(new Part(headline(row, first), page, "toned")))
                 .orElseGet(() -> ofHealthy(row));
         boolean tellsRetries = row.retrying() > 0 && row.condition() != Condition.FAILING;
@@ -67,8 +69,8 @@ public record RowCause(List<Part> beside, List<Part> below, boolean opens) {
 
     private static List<Part> ofHealthy(PortRow row) {
         if (!row.queues().cause().isEmpty()) {
-            String share = Format.number(row.queues().causeCount()) + " of "
-                    + Format.count(row.failed(), "failed message");
+            String share = Format.number(row.queues().causeCount()) + " of " + Format.number(row.failed())
+                    + " failed";
             return List.of(new Part(Format.unqualified(row.queues().cause()),
                     Link.to("failures").with("port", row.name()).href(), ""), new Part(share, "", "quiet"));
         }

@@ -3,6 +3,8 @@ package io.github.backstop.console.pages.html;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.backstop.port.failure.Cause;
+import io.github.backstop.port.failure.FailureCause;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -29,5 +31,14 @@ class FormatTest {
                 .containsExactly(new SentencePart("by ", "2026-01-02T03:04:05Z"),
                         new SentencePart(" or at ", "2026-01-02T03:04Z"),
                         new SentencePart("; cause: at 2026-01-02T03:04Z", ""));
+    }
+
+    @Test
+    void aMoveByHandWithoutAnExceptionIsTitledInWords() {
+        String none = FailureCause.NONE.text();
+        String title = new Cause(none, "", 65_536, "MQFB_APPL_65536", "").title();
+
+        assertThat(title).isEqualTo("no exception left the bean (rolled back, usually by setRollbackOnly())");
+        assertThat(Format.besideClass(title, none)).isEmpty();
     }
 }

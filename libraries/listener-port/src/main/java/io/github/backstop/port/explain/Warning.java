@@ -16,7 +16,7 @@ public record Warning(Kind kind, String text, List<Remedy> remedies) {
         THRESHOLD_ZERO("A failing message is never moved to the backout queue"),
         THRESHOLD_NOT_BELOW_RETRIES("The port stops before a failing message is moved"),
         NO_BACKOUT_QUEUE("The queue has no backout queue"),
-        NO_DEAD_LETTER_QUEUE("There is no dead-letter queue"),
+        NO_DEAD_LETTER_QUEUE("A message that cannot be backed out has nowhere to go"),
         BACKOUT_QUEUE_IS_INPUT("A moved message returns to the input queue"),
         BACKOUT_QUEUE_IS_DEAD_LETTER_QUEUE("The backout queue is also the dead-letter queue"),
         PLACE_REFUSES("A backout or dead-letter queue refuses messages"),

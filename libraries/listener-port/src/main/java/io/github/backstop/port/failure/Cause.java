@@ -92,8 +92,7 @@ public record Cause(String exceptionClass, String frame, int reasonCode, String 
     }
 
     public String title() {
-        String thrown = exceptionClass.equals(FailureCause.NONE.text())
-                ? exceptionClass + " (rolled back, usually by setRollbackOnly())" : exceptionClass;
+        String thrown = FailureCause.explained(exceptionClass);
         if (reason.isEmpty()) {
             return isKnown() ? thrown : "Cause not known";
         } else if (reasonCode == MOVED_ON_PURPOSE) {

@@ -160,4 +160,9 @@ public record FailureCause(String exceptionClass, String message, String stackTo
         }
         return HALF_A_CHARACTER.matcher(TextCut.within(text, LONGEST_TEXT)).replaceAll("\ufffd");
     }
+
+    /** Adds its meaning to the text that is stored for a failure without an exception. Any other text stays. */
+    public static String explained(String text) {
+        return text.equals(NO_EXCEPTION) ? text + " (rolled back, usually by setRollbackOnly())" : text;
+    }
 }
