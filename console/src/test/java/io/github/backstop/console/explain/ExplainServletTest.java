@@ -157,7 +157,8 @@ class ExplainServletTest {
     @Test
     void aThresholdAloneMovesTheMessageAndNamesNoQueueThatNobodyEntered() throws Exception {
         assertThat(explainWithTheRealRules(Map.of("maximumRetries", "5", "BOTHRESH", "3")))
-                .contains("Delivery 3 fails", "Moved to &lt;your backout queue&gt;", "assumes that the queue has a BOQNAME")
+                .contains("Delivery 3 fails", "Moved to &lt;your backout queue&gt;",
+                        "assumes that the queue has a BOQNAME")
                 .doesNotContain("port stops (", "INPUT");
         assertThat(get(Map.of("maximumRetries", "5", "BOTHRESH", "3", "DEADQ", "DLQ"))).contains("Moved to DLQ")
                 .doesNotContain("your backout queue");

@@ -74,7 +74,8 @@ class AgreeingViewsTest extends OperatedPort {
 
     private void take(Step step, boolean onFirst) throws Exception {
         List<String> there = idsOn(step == Step.RESEND ? "BOQ" : "ORDERS");
-        String id = there.isEmpty() ? "" : there.get(onFirst || random.nextBoolean() ? 0 : random.nextInt(there.size()));
+        String id = there.isEmpty() ? ""
+                : there.get(onFirst || random.nextBoolean() ? 0 : random.nextInt(there.size()));
         String verb = step.name().toLowerCase(Locale.ROOT).replace('_', '-');
         steps.add(verb + (step.ordinal() <= Step.RESEND.ordinal() ? " " + sent.get(id) : ""));
         switch (step) {

@@ -155,13 +155,13 @@ class ConfidentialDataTest extends Incident {
         FailedMessage row = failOne();
         assertThat(list(text("cannot parse"))).hasSize(1);
 
-        assertThat(journal.erase(row.messageId(), OPERATOR.name())).isEqualTo(1);
+        assertThat(journal.erase(row.messageId(), OPERATOR.name())).as("the failure and the move").isEqualTo(2);
         messages.forgetCauses();
 
         assertThat(list(MessageQuery.ALL)).extracting(FailedMessage::detail).containsExactly("");
         assertThat(list(text("cannot parse"))).isEmpty();
         assertThat(journal.history(HistoryQuery.latest(9).messageId(row.messageId()))).extracting(JournalEntry::text)
-                .containsExactly("erased the history (1 entry)");
+                .containsExactly("erased the history (2 entries)");
     }
 
     private FailedMessage failOne() throws Exception {

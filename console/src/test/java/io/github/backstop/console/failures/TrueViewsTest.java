@@ -55,9 +55,11 @@ class TrueViewsTest extends OperatedPort {
             assertThat(post("messages/" + ids.get(0) + "/" + action).status).isEqualTo(200);
         }
 
-        assertThat(console.send("GET /check")).containsIgnoringCase("ready to start").doesNotContain("move the message");
+        assertThat(console.send("GET /check")).containsIgnoringCase("ready to start")
+                .doesNotContain("move the message");
         assertThat(console.overview()).contains("Ready to start");
-        assertThat(console.page(PORT)).contains("Ready to start", "Moved by hand</dt><dd>" + (action.equals("move") ? 2 : 1))
+        assertThat(console.page(PORT))
+                .contains("Ready to start", "Moved by hand</dt><dd>" + (action.equals("move") ? 2 : 1))
                 .doesNotContain("data-message");
         assertThat(search("order")).doesNotContain("Stopping port");
     }
@@ -127,8 +129,8 @@ class TrueViewsTest extends OperatedPort {
         queueManager.mqsc("ALTER QLOCAL(SHARED) GET(DISABLED)");
 
         assertThat(search("order")).contains("1 message on backout", "Cannot search SHARED", "Search finished");
-        JobRequest delete = request(Action.DELETE,
-                new Selection.Matching(MessageQuery.ALL.withContent("", "", "order").inFleet(true), Optional.empty()), "");
+        JobRequest delete = request(Action.DELETE, new Selection.Matching(
+                MessageQuery.ALL.withContent("", "", "order").inFleet(true), Optional.empty()), "");
         assertThatThrownBy(() -> console.failures.jobs().start(delete, OPERATOR))
                 .hasMessageContaining("Cannot search SHARED");
     }

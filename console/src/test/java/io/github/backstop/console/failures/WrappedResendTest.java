@@ -124,7 +124,8 @@ class WrappedResendTest {
 
             assertThat(List.of("ID:7", "ID:100")).allSatisfy(id ->
                     assertThat(journal.history(HistoryQuery.latest(10).messageId(id))).extracting(JournalEntry::kind)
-                            .containsExactly(JournalEntry.Kind.ACTION, JournalEntry.Kind.FAILURE));
+                            .containsExactly(JournalEntry.Kind.ACTION, JournalEntry.Kind.MOVE,
+                                    JournalEntry.Kind.FAILURE));
         }
     }
 

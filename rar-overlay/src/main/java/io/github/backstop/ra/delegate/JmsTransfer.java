@@ -21,7 +21,6 @@ import jakarta.jms.MessageConsumer;
 import jakarta.jms.Session;
 import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.atomic.AtomicReference;
 
 /**
  * Takes one message from a queue, and sends a copy to another or lets it go, in one transaction of its own.
@@ -140,16 +139,16 @@ final class JmsTransfer {
 
     /** @param reason why it does not stay; 0: it says nothing of where it comes from */
     private void transfer(LimitedFactory factory, Order order, String to, int reason) throws JMSException {
-        AtomicReference<String> copy = new AtomicReference<>();
         inTransaction(factory, order, session -> {
             Message message = order.from.whole(session, order.messageId).orElseThrow(order::notThere);
-            copy.set(send(session, message, to, reason == 0 ? Map.of() : new Origin(order.from.queue(), reason,
-                    facts.failures(message)).properties(message)));
+            String copy = send(session, message, to, reason == 0 ? Map.of() : new Origin(order.from.queue(), reason,
+                    facts.failures(message)).properties(message));
             if (!session.getTransacted()) {
-                outside.requireHidden(factory, new JmsPlace(to, null), copy.get());
+                outside.requireHidden(factory, new JmsPlace(to, null), copy);
             }
+            // Before the commit, after which the copy can be processed at once. A rollback leaves an unused id.
+            join(order.messageId, copy);
         });
-        join(order.messageId, copy.get());
     }
 
     /** Gives both ids one history. An id that is missing would join different messages. */

@@ -42,6 +42,10 @@ public final class JournalEntries {
         return repeated;
     }
 
+    public void copied(String port, String oldId, String newId) {
+        recorder.copied(port, oldId, newId);
+    }
+
     public void moved(String port, String id, String text) {
         recorder.moved(port, id, text, clock.instant());
     }

@@ -73,6 +73,18 @@ abstract class MessageWayContract {
     }
 
     @Test
+    void aCopyBehindAWrappedAdapterEndsTheHistoryOfTheMessageThatFailed() {
+        console.ports.failed(new MessageKey("ID:failed", ""), 1, "no");
+        console.ports.copied(PORT, "ID:failed", "ID:resent");
+        console.ports.copied(PORT, "ID:healthy", "ID:skipped");
+
+        List.of("ID:resent", "ID:skipped").forEach(id -> console.ports.committed(PORT, id, Map.of(), 1));
+
+        assertThat(committed()).containsExactly("ID:resent");
+        assertThat(pageByPage("ID:failed")).containsExactly(Kind.COMMIT, Kind.FAILURE);
+    }
+
+    @Test
     void aReportReplacesASightingAndAnActionThatIsWrittenLateKeepsItsPlace() {
         console.ports.failed(TestConsole.key("ID:1", "10", "a"), 1, "no");
         List<Sighting> seen = List.of(new Sighting(console.written().history(HistoryQuery.latest(1)).get(0), "ID:1",

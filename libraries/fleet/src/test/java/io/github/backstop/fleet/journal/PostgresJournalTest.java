@@ -48,7 +48,8 @@ class PostgresJournalTest extends JournalContract {
             await().until(() ->
                     Sql.query(watch, "select pid from pg_locks where not granted", row -> row.getInt(1)).size() == 2);
             gate.commit();
-            assertThat(starts).allSatisfy(start -> assertThat(start.get().store.connections).as("tries").hasValue(1));
+            assertThat(starts).allSatisfy(start -> assertThat(start.get().store.connections)
+                    .as("one try, and the reading of earlier failures").hasValue(2));
 
             second.advance(Duration.ofSeconds(1));
             second.ports.failed(TestConsole.key(1), 2, "happened last");
