@@ -19,7 +19,7 @@
     </td>
   @endif
   <th scope="row"><a class="clip" href="${Link.port(row.name()).href()}" title="${row.name()}">${row.name()}</a></th>
-  <td><span class="badge ${row.tone()}" title="${row.condition().meaning()}">${row.state()}</span></td>
+  <td><span title="${row.condition().meaning()}" class="badge ${row.tone()}">${row.state()}</span></td>
   @if(servers.areSeveral())<td class="number" data-label="Servers">${row.share()}</td>@endif
   <td class="quiet tight extra"><span class="clip">${row.port().destination()}</span></td>
   <td class="number${row.waiting().value() > 0 ? "" : " zero"}" data-label="Queued">
