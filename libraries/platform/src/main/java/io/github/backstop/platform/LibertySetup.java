@@ -32,7 +32,8 @@ final class LibertySetup {
         Map<String, String> transactions = having(all, "service.pid", "com.ibm.ws.transaction").findFirst()
                 .orElseThrow(() -> new IllegalStateException("it has no transaction element"));
         Duration timeout = Duration.ofSeconds(Long.parseLong(transactions.get("totalTranLifetimeTimeout")));
-        return new ServerSetup(Product.LIBERTY, timeout, timeout, true, List.of(), List.of(), "", false,
+        boolean recovers = Boolean.parseBoolean(transactions.get("recoverOnStartup"));
+        return new ServerSetup(Product.LIBERTY, timeout, timeout, recovers, List.of(), List.of(), "", false,
                 Optional.empty(), false,
                 having(all, "service.factoryPid", "com.ibm.ws.jdbc.dataSource").filter(LibertySetup::isDefined)
                         .map(source -> dataSource(source, all)).toList(), RecoveryLimit.NONE, false);

@@ -13,6 +13,7 @@ import javax.management.JMException;
  *
  * @param transactionTimeout the one in force; zero if there is none
  * @param savedTimeout       the one in the configuration, which Payara reads only when it boots
+ * @param recovers           whether it recovers when it starts; Liberty otherwise does so at its next transaction
  * @param recoveryPools      Payara: those that recovery uses, or would use if this server had them
  * @param unrecovered        WildFly: Backstop's connection definitions that have no login for recovery
  * @param nodeId             the name that it gives its transaction branches; empty on Liberty

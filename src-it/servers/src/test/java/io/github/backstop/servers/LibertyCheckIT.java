@@ -101,6 +101,7 @@ class LibertyCheckIT {
 
                 assertSoftly(all -> {
                     all.assertThat(before).contains("WARNING DATABASE_LOGIN_REFUSED", "ERROR REFUSED, port REFUSED",
+                            "ERROR NO_RECOVERY_AT_START",
                             "the profile of bean shop#shop.jar#Plain", "of adapter mq to lp/plain",
                             "the userName of bean shop#shop.jar#Billing", "of adapter mq to jms/billing");
                     all.assertThat(before.lines().filter(line -> line.contains("has no property"))).hasSize(6);
@@ -113,11 +114,12 @@ class LibertyCheckIT {
                 });
 
                 site.write(OBJECTS.formatted("profile='none'", "1800", "userName='billing'",
-                        OWN_DEFAULT.formatted(site.directory())), Liberty.SERVER + "objects.xml");
+                        OWN_DEFAULT.formatted(site.directory()) + "<transaction recoverOnStartup='true'/>"),
+                        Liberty.SERVER + "objects.xml");
                 assertThat(awaitReport(console, report -> report.contains("for 5 ports")
                         && report.contains("data source DefaultDataSource") && !report.contains("ERROR REFUSED")
                         && !report.contains("BEAN_VALUE_OVERRIDDEN") && !report.contains("NOT_DELIVERING")))
-                        .doesNotContain("DATABASE_LOGIN_REFUSED", "PROPERTY_DROPPED");
+                        .doesNotContain("DATABASE_LOGIN_REFUSED", "PROPERTY_DROPPED", "NO_RECOVERY_AT_START");
                 queues.send("IN", List.of("good"));
                 await().until(() -> queues.depth("IN") == 0);
             }

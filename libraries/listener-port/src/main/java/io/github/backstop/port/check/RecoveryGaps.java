@@ -26,7 +26,7 @@ public final class RecoveryGaps {
     public static List<Finding> ofServer(ServerSetup setup, Properties system) {
         List<Finding> found = new ArrayList<>();
         temporaryDirectory(system).ifPresent(found::add);
-        if (!setup.recovers()) {
+        if (!setup.recovers() && setup.server() != Product.LIBERTY) { // which recovers late, but loses nothing
             found.add(recoveryOff(setup));
         }
         defaultNodeId(setup, system).ifPresent(found::add);
@@ -35,6 +35,11 @@ public final class RecoveryGaps {
     }
 
     static Finding recoveryOff(ServerSetup setup) {
+        if (setup.server() == Product.LIBERTY) {
+            return Rule.NO_RECOVERY_AT_START.of(SERVER, "Liberty does not recover when it starts, so after a crash an "
+                    + "idle server can leave messages and rows locked",
+                    "add recoverOnStartup=\"true\" to the transaction element of server.xml");
+        }
         return Rule.CRASH_RECOVERY_OFF.of(SERVER, "automatic transaction recovery is off, so a crash during a commit "
                 + "can lose a row whose message is consumed", new ServerCommands(setup).enableRecovery());
     }

@@ -12,6 +12,7 @@ public enum Rule {
 
     REFUSED(Severity.ERROR, "A port cannot start"),
     CRASH_RECOVERY_OFF(Severity.ERROR, "The server does not recover transactions after a crash"),
+    NO_RECOVERY_AT_START(Severity.ERROR, "The server does not recover when it starts"),
     RECOVERY_TIME_LIMIT(Severity.ERROR, "The server may not wait for its recovery"),
     NO_RECOVERY_POOL(Severity.ERROR, "Recovery cannot reach a queue manager"),
     NO_RECOVERY_LOGIN(Severity.ERROR, "Recovery has no working login"),

@@ -236,9 +236,21 @@ class ServerFindingsTest {
         return RecoveryGaps.recoveryPool(setup, new NeededPool(queueManager, Map.of(), Set.of()));
     }
 
+    @Test
+    void aLibertyThatDoesNotRecoverAtItsStartFailsTheCheckButMayCommit() {
+        assertThat(ServerFindings.of(liberty(false))).first().asString()
+                .contains("ERROR", "NO_RECOVERY_AT_START", "recoverOnStartup=\"true\"");
+        assertThat(RecoveryGaps.ofServer(liberty(false), new Properties())).isEmpty();
+        assertThat(rules(ServerFindings.of(liberty()))).isEmpty();
+    }
+
     private static ServerSetup liberty() {
-        return new ServerSetup(Product.LIBERTY, LIMIT, LIMIT, true, List.of(), List.of(), "", false, Optional.empty(),
-                false, List.of(), RecoveryLimit.NONE, false);
+        return liberty(true);
+    }
+
+    private static ServerSetup liberty(boolean recovers) {
+        return new ServerSetup(Product.LIBERTY, LIMIT, LIMIT, recovers, List.of(), List.of(), "", false,
+                Optional.empty(), false, List.of(), RecoveryLimit.NONE, false);
     }
 
     private static ServerSetup payara(Duration inForce, Duration saved, boolean recovers, Optional<DomainMember> member,
