@@ -71,7 +71,7 @@ final class PortDestinations {
                 topic.getWildcardFormat() == WMQConstants.WMQ_WILDCARD_CHAR_ONLY ? SubscriptionTerms.CHARACTERS
                         : SubscriptionTerms.LEVELS);
         WantedSubscription wanted = new WantedSubscription(config.connection().clientId(), subscription.name(),
-                subscription.shared() || hasOption(config, "cloneSupport", "ENABLED"), terms);
+                subscription.shared() || hasOption(config, "cloneSupport", "ENABLED"), terms, config.isHosted());
         LastSubscription last = new LastSubscription(port, PortNames.directory(config), wanted);
         return Optional.of(new BacklogGuard(port, wanted, last));
     }

@@ -22,6 +22,11 @@ record ChannelSecurity(String name, String cipher, String peerName) {
         return !cipher.isEmpty();
     }
 
+    String describeMissingName() {
+        return name + " has no peer name"
+                + (peerName.isBlank() ? "" : " (" + peerName + " has only wildcards, which do not count)");
+    }
+
     /** Whether only the trust store tells the queue manager from a stranger. */
     boolean acceptsAnyName() {
         return encrypts() && WILDCARDS.matcher(peerName).replaceAll("").isEmpty();

@@ -87,7 +87,7 @@ public record TlsRefusal(Kind kind, String problem) {
             return Optional.empty();
         }
         return config.trustRisk().map(risk -> new TlsRefusal(inTable ? Kind.PEER_NAME_OF_ENTRY : Kind.PEER_NAME,
-                unnamed.get().name() + " has no peer name, and " + risk + EFFECT));
+                unnamed.get().describeMissingName() + ", and " + risk + EFFECT));
     }
 
     /** A port logs this while it runs, in Spring too, where the adapter's names of the stores mean nothing. */

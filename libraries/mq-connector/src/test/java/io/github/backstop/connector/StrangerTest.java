@@ -111,7 +111,7 @@ class StrangerTest {
         Map<String, String> properties = trusting(stranger.publicStore(), cipherAlone());
         properties.put("sslPeerName", pattern);
 
-        assertThat(ClientApi.JMS.failure(properties)).contains(REFUSAL);
+        assertThat(ClientApi.JMS.failure(properties)).contains(REFUSAL, pattern + " has only wildcards");
     }
 
     @Test

@@ -3,6 +3,7 @@ package io.github.backstop.ra.inbound;
 
 import io.github.backstop.common.property.InvalidPropertyException;
 import io.github.backstop.connector.SubscriptionTerms;
+import io.github.backstop.port.status.StopWording;
 import io.github.backstop.ra.config.AdapterProperties;
 
 /**
@@ -10,8 +11,15 @@ import io.github.backstop.ra.config.AdapterProperties;
  *
  * @param clientId empty if it has none
  * @param shared   whether other consumers may have it open at the same time
+ * @param hosted   whether an application runs the port itself, and has its own names for the properties
  */
-public record WantedSubscription(String clientId, String name, boolean shared, SubscriptionTerms terms) {
+public record WantedSubscription(String clientId, String name, boolean shared, SubscriptionTerms terms,
+                                 boolean hosted) {
+
+    /** For a port in a server. */
+    public WantedSubscription(String clientId, String name, boolean shared, SubscriptionTerms terms) {
+        this(clientId, name, shared, terms, false);
+    }
 
     /**
      * Returns the refusal to replace a subscription with other terms.
@@ -20,8 +28,12 @@ public record WantedSubscription(String clientId, String name, boolean shared, S
      * @param giveItUp how an operator agrees to that
      */
     public InvalidPropertyException refusal(SubscriptionTerms present, String backlog, String giveItUp) {
-        return InvalidPropertyException.because(AdapterProperties.SUBSCRIPTION_NAME.name(), name,
-                "that subscription has " + present.describeBeside(terms) + ", and a change would delete " + backlog
-                        + "; go back to those values, use a new subscriptionName, or " + giveItUp);
+        String property = AdapterProperties.SUBSCRIPTION_NAME.name();
+        String why = " has " + present.describeBeside(terms) + ", and a change would delete " + backlog
+                + "; go back to those values or use a new "
+                + (hosted ? "name (in Spring, the listener's subscription attribute)" : property)
+                + StopWording.RESTART_OR + giveItUp;
+        return hosted ? InvalidPropertyException.onThisServer(property, name, "the subscription " + name + why)
+                : InvalidPropertyException.because(property, name, "that subscription" + why);
     }
 }

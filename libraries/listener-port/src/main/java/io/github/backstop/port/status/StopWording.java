@@ -5,6 +5,8 @@ import io.github.backstop.platform.recovery.RefusedPrepares;
 
 /** The words that mark a kind of stop in its reason. Saved states have them, so they must not change. */
 public final class StopWording {
+    /** Ends a refusal's cures that need the application's restart. A cure that does not follows it. */
+    public static final String RESTART_OR = ", and restart the application; or ";
     private static final String ALL_SERVERS = " stopped it on all servers";
 
     private StopWording() { }

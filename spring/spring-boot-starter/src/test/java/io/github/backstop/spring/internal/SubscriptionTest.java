@@ -66,7 +66,8 @@ class SubscriptionTest {
 
         start(changed);
         await().until(() -> !site.logged("BSTP0016E").isEmpty());
-        assertThat(site.logged("BSTP0016E").get(0)).contains("delete 5 messages");
+        assertThat(site.logged("BSTP0016E").get(0)).contains("delete 5 messages", "subscription attribute",
+                "restart the application; or run DELETE SUB and start the port").doesNotContain("subscriptionName");
         // The container decides about a refusal in the background, so this lets it see a second one.
         Ports.port("rates").start();
         await().until(() -> site.logged("BSTP0016E").size() == 2);
