@@ -85,7 +85,7 @@ final class Pause {
             return Optional.empty();
         }
         long now = guarded.millis();
-        long until = Math.min(slow.riskyUntilMillis(), timeUpMillis(record));
+        long until = Math.min(slow.riskyUntilMillis(), timeUpMillis(record, now));
         retryDueMillis = Math.max(retryDueMillis, until);
         if (until <= now && now < retryDueMillis + slow.blocksMillis()
                 && expiring.anyExpires(now, now + slow.blocksMillis())) {
@@ -100,9 +100,9 @@ final class Pause {
         return Optional.of(wait);
     }
 
-    private long timeUpMillis(FailureRecord record) {
+    private long timeUpMillis(FailureRecord record, long now) {
         return record.states().of(suspect.message()).retry()
-                .map(retry -> retry.lastMillis() + record.mode().retryFor().minus(retry.failedFor()).toMillis())
+                .map(retry -> now + record.mode().retryFor().minus(record.failedUntilNow(retry)).toMillis())
                 .orElse(Long.MIN_VALUE);
     }
 

@@ -58,7 +58,7 @@ final class WaitClock {
         timer.cancel();
         timed = null;
         waits = false;
-        haltedMillis = guarded.millis();
+        haltedMillis = record.millis();
         record.waitEnded();
     }
 
@@ -81,8 +81,8 @@ final class WaitClock {
     }
 
     private Optional<Retry> present() {
-        return Optional.ofNullable(timed).flatMap(message -> record.states().of(message).retry()).map(retry ->
-                retry.withFailedFor(retry.failedFor().plusMillis(guarded.millis() - retry.lastMillis())));
+        return Optional.ofNullable(timed).flatMap(message -> record.states().of(message).retry())
+                .map(retry -> retry.withFailedFor(record.failedUntilNow(retry)));
     }
 
     private void save(Retry retry) {
