@@ -41,7 +41,8 @@ public final class Bench {
             Map.entry("16", WatchingCost::new),
             Map.entry("17", () -> BulkCost.ROUND_TRIPS),
             Map.entry("18", () -> BulkCost.TIMES),
-            Map.entry("19", () -> BulkCost.HEAP)));
+            Map.entry("19", () -> BulkCost.HEAP),
+            Map.entry("20", () -> BulkCost.KILLS)));
 
     private Bench() {
     }

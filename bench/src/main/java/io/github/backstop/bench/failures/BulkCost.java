@@ -12,7 +12,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Benchmarks 17 to 19: what work on many messages costs. */
+/** Benchmarks 17 to 20: what work on many messages costs, and what a kill does to it. */
 public enum BulkCost implements Benchmark {
     ROUND_TRIPS {
         @Override
@@ -45,7 +45,11 @@ public enum BulkCost implements Benchmark {
                     + "against a get, a put and a commit for every 200, and its export against a plain browse.");
             Table table = new Table("messages", "move, ms", "loop, ms", "export, ms", "dlq export, ms", "browse, ms");
             boolean smoke = setting.form().name().equals("smoke");
-            round(site, smoke ? 20 : 5000, SMALL); // warms up
+            // The loops are compiled at once, and the console's code only after some 20,000 messages.
+            for (int warmUp = 0; warmUp < (smoke ? 1 : 4); warmUp++) {
+                round(site, smoke ? 20 : 5000, SMALL);
+            }
+            round(site, smoke ? 5 : 100, LARGE);
             site.latency(2);
             List<Round> small = rounds(site, table, smoke ? 1 : 3, smoke ? 20 : COUNT, SMALL);
             section.reach(Reach.atLeast(1.5, "a move's speed against the loop's",
@@ -66,20 +70,29 @@ public enum BulkCost implements Benchmark {
         Section measure(BulkSite site, Setting setting) throws IOException {
             Section section = new Section("19. The heap of bulk work").say("The largest live heap during an export "
                     + "and a move, with -Xmx" + BulkSite.HEAP + " and no added latency.");
-            Table table = new Table("messages", "live heap, MB", "round trips for each");
+            Table table = new Table("messages", "live heap, MB", "round trips for each", "seconds");
             int scale = setting.form().name().equals("smoke") ? 10 : 1;
             for (int bytes : List.of(LARGE, SMALL)) {
                 int most = (bytes == LARGE ? 300 : MANY) / scale;
                 List<Double> heaps = new ArrayList<>();
-                for (int count : List.of(most / 10, most)) {
+                for (int count : bytes == LARGE ? List.of(most / 10, most) : List.of(most / 100, most / 10, most)) {
                     Cost cost = onListed(site, BulkStep.HEAP, count, bytes);
-                    table.row(label(count, bytes), Sample.number(cost.value()), Sample.number(cost.trips()));
-                    heaps.add(cost.value());
+                    table.row(label(count, bytes), Sample.number(cost.value()), Sample.number(cost.trips()),
+                            Sample.number(cost.seconds()));
+                    heaps.add(0, cost.value());
                 }
                 section.reach(Reach.atMost(1.5, "heap for " + label(most, bytes) + ", against a tenth as many",
-                        Sample.of(List.of(heaps.get(1) / heaps.get(0))), true));
+                        Sample.of(List.of(heaps.get(0) / heaps.get(1))), true));
             }
             return section.table(table);
+        }
+    },
+    KILLS {
+        @Override
+        Section measure(BulkSite site, Setting setting) throws IOException {
+            new KilledMove(site).run(setting.form().name().equals("smoke") ? 1 : 10);
+            return new Section("20. A move whose console is killed").say("Each kill came in the middle of a batch. "
+                    + "No message was lost, doubled or reordered.");
         }
     };
 

@@ -118,6 +118,12 @@ public final class BulkProbe {
             case RESEND_TO_RUNNING_PORT, CONSUME -> consume(count, step != BulkStep.CONSUME);
             case PLAIN_MOVE -> plain.move("BOQ", "OTHER", count);
             case PLAIN_BROWSE -> plain.browse("BOQ", count);
+            case GO_ON -> goOn();
+            case AWAIT -> {
+                until(() -> latestJob().orElseThrow().state() != JobState.RUNNING);
+                JobStatus end = latestJob().orElseThrow();
+                expect(count, end.done() + end.inDoubt());
+            }
             case HEAP -> {
                 return heap(count);
             }
@@ -151,6 +157,17 @@ public final class BulkProbe {
         until(() -> services.jobs().status(job.id()).state() != JobState.RUNNING);
         expect(count, services.jobs().status(job.id()).done());
         return job.id();
+    }
+
+    private Optional<JobStatus> latestJob() {
+        return services.jobs().recent().jobs().stream().findFirst();
+    }
+
+    private void goOn() {
+        journal.database().transaction(connection -> Sql.update(connection,
+                "update backstop_job set renewed_at = " + Sql.ago(Duration.ofMinutes(1)))); // ends the lease
+        latestJob().ifPresentOrElse(job -> services.jobs().resume(job.id(), OPERATOR),
+                () -> start(Action.MOVE, "OTHER", ""));
     }
 
     private void purge() {

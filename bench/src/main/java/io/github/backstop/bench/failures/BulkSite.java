@@ -8,6 +8,7 @@ import io.github.backstop.bench.mdb.LatencyProxy;
 import io.github.backstop.formats.DeadLetterHeader;
 import io.github.backstop.formats.StructureOutput;
 import io.github.backstop.qmgr.EmbeddedQueueManager;
+import io.github.backstop.qmgr.QueueView;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteOrder;
@@ -20,7 +21,7 @@ final class BulkSite implements AutoCloseable {
     static final String HEAP = "192m";
 
     /** @param trips round trips for each message */
-    record Cost(double value, double trips) {
+    record Cost(double value, double trips, double seconds) {
     }
 
     private final EmbeddedQueueManager queueManager = EmbeddedQueueManager.named("QM1").mqsc("""
@@ -44,8 +45,19 @@ final class BulkSite implements AutoCloseable {
 
     Cost run(BulkStep step, int count) throws IOException {
         long before = proxy.roundTrips();
+        long begin = System.nanoTime();
         double value = probe.ask(step + " " + count);
-        return new Cost(value, (double) (proxy.roundTrips() - before) / count);
+        return new Cost(value, (double) (proxy.roundTrips() - before) / count, (System.nanoTime() - begin) / 1e9);
+    }
+
+    QueueView queue(String name) {
+        return queueManager.queue(name);
+    }
+
+    /** Kills the console's JVM, and starts another on its journal. */
+    void killAndRestart() throws IOException {
+        probe.kill();
+        probe.start();
     }
 
     /** Empties all queues and the console's index, and then fills one queue. */

@@ -11,6 +11,10 @@ enum BulkStep {
     /** As dmpmqmsg moves: a get, a put, and a commit for every 200. */
     PLAIN_MOVE,
     PLAIN_BROWSE,
+    /** Starts a move, or resumes the one whose console was killed, and does not wait for it. */
+    GO_ON,
+    /** Waits for that move, and checks that it accounts for every message. */
+    AWAIT,
     /** Answers with the largest live heap during an export and a move, in MB. */
     HEAP
 }

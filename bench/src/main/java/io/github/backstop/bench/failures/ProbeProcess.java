@@ -17,9 +17,10 @@ import java.util.stream.Stream;
 final class ProbeProcess implements AutoCloseable {
     private final Path directory = Files.createTempDirectory("backstop-failures");
     private final Path log;
-    private final Process process;
-    private final PrintStream requests;
-    private final BufferedReader answers;
+    private final ProcessBuilder builder;
+    private Process process;
+    private PrintStream requests;
+    private BufferedReader answers;
 
     ProbeProcess(String name, String heap, Path logs, Class<?> main, List<String> arguments) throws IOException {
         List<String> command = new ArrayList<>(JavaCommand.of(heap, Files.createDirectories(logs)));
@@ -28,7 +29,13 @@ final class ProbeProcess implements AutoCloseable {
         command.addAll(arguments);
         command.add(directory.toString());
         log = logs.resolve(name + ".log");
-        process = new ProcessBuilder(command).directory(directory.toFile()).redirectError(log.toFile()).start();
+        builder = new ProcessBuilder(command).directory(directory.toFile()).redirectError(log.toFile());
+        start();
+    }
+
+    /** Call it again only after a {@link #kill}. The directory stays as that has left it. */
+    void start() throws IOException {
+        process = builder.start();
         requests = new PrintStream(process.getOutputStream(), true, StandardCharsets.UTF_8);
         answers = process.inputReader(StandardCharsets.UTF_8);
     }
@@ -42,9 +49,13 @@ final class ProbeProcess implements AutoCloseable {
         return Double.parseDouble(answer);
     }
 
+    void kill() {
+        process.destroyForcibly().onExit().join();
+    }
+
     @Override
     public void close() throws IOException {
-        process.destroyForcibly().onExit().join();
+        kill();
         try (Stream<Path> files = Files.walk(directory)) {
             for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
                 Files.delete(file);
