@@ -39,8 +39,8 @@ public final class ConnectionFindings {
                     + "network can read and change its messages", "set sslCipherSuite"));
         }
         return !properties.getOrDefault("sslPeerName", "").isBlank() ? Optional.empty() : Optional.of(
-                Rule.ANY_CERTIFICATE.of(subject, cipher + ", but any trusted certificate is accepted, so another server "
-                        + "can pose as the queue manager", "set sslPeerName"));
+                Rule.ANY_CERTIFICATE.of(subject, cipher + ", but any trusted certificate is accepted, so another "
+                        + "server can pose as the queue manager", "set sslPeerName"));
     }
 
     /** A connection that stays on this host needs no TLS. */

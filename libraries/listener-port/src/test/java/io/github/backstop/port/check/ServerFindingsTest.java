@@ -132,7 +132,8 @@ class ServerFindingsTest {
         String first = commands.setNodeId(system).line();
         system.setProperty("jboss.server.data.dir", "/srv/two");
 
-        assertThat(commands.setNodeId(system).line()).matches(".* -Djboss.tx.node.id=[-0-9a-f]{23}").isNotEqualTo(first);
+        assertThat(commands.setNodeId(system).line()).matches(".* -Djboss.tx.node.id=[-0-9a-f]{23}")
+                .isNotEqualTo(first);
         system.setProperty("jboss.tx.node.id", "ignored");
         assertThat(commands.setNodeId(system).line()).contains(":write-attribute(name=node-identifier,value=");
     }
