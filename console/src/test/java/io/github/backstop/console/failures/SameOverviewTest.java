@@ -84,6 +84,8 @@ class SameOverviewTest extends FleetIncident {
 
     private static List<Object> shown(Overview overview) {
         return List.of(overview.summary(), overview.total(false), overview.total(true), overview.rows().stream()
-                .map(row -> List.of(row.name(), row.state(), row.tone(), row.share(), row.queues())).toList());
+                .map(row -> List.of(row.name(), row.state(), row.tone(), row.share(), row.waiting(), row.backedOut(),
+                        row.deadLettered(), row.oldest(), row.queues().cause(), row.queues().causeCount(),
+                        row.queues().polledAt().isPresent())).toList());
     }
 }

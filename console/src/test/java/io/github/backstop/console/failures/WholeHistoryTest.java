@@ -4,22 +4,13 @@ package io.github.backstop.console.failures;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import com.ibm.mq.MQMessage;
-import io.github.backstop.console.pages.failure.MessagePages;
-import io.github.backstop.console.testing.Http;
-import io.github.backstop.fleet.member.TestServer;
 import io.github.backstop.fleet.queues.Action;
 import io.github.backstop.ra.server.Ports;
-import jakarta.json.Json;
 import jakarta.json.JsonObject;
-import java.io.StringReader;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HexFormat;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -27,21 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The history of a failed message has each of its moves, in their order, and the commit that ends its way. */
-class WholeHistoryTest extends Incident {
-
-    private static final String PORT = "POST /ports/LP.ORDERS";
-
-    private TestServer console;
-
-    @BeforeEach
-    void openConsole() {
-        console = new TestServer(MBEANS, journal, directory);
-    }
-
-    @AfterEach
-    void closeConsole() {
-        console.failures.close();
-    }
+class WholeHistoryTest extends OperatedPort {
 
     @Test
     void aMessageIsMovedAtBothreshAndCommittedAfterANewDeploymentAndAResend() throws Exception {
@@ -108,12 +85,12 @@ class WholeHistoryTest extends Incident {
     @Tag("console")
     @ValueSource(strings = {"start", "skip"})
     void aRetryThatCommitsEndsTheHistory(String action) throws Exception {
-        String id = stoppingMessage();
+        String id = deploy(Trouble.STOPPED, "order").get(0);
         fixed = true;
         if (action.equals("skip")) {
-            assertThat(console.send(PORT + "/messages/" + id + "/skip")).startsWith("200");
+            assertThat(post("messages/" + id + "/skip").status).isEqualTo(200);
         }
-        console.send(PORT + "/start");
+        post("start");
 
         await().untilAsserted(() -> assertThat(story("messageId=" + id)).last().asString().startsWith("COMMIT"));
         assertThat(story("kind=MOVE")).hasSize(action.equals("skip") ? 1 : 0);
@@ -121,17 +98,17 @@ class WholeHistoryTest extends Incident {
 
     @ParameterizedTest
     @Tag("console")
-    @CsvSource({"BOQ, /messages/%s/resend?place=BACKOUT", "DLQ, /dead-letters/%s/redrive",
-        "BOQ, /queue-work?verb=move&queue=BOQ&target=ORDERS&messageId=%s"})
+    @CsvSource({"BOQ, messages/%s/resend?place=BACKOUT", "DLQ, dead-letters/%s/redrive",
+        "BOQ, queue-work?verb=move&queue=BOQ&target=ORDERS&messageId=%s"})
     void anOperatorsMovesAreAmongTheMovesAndBeforeTheCommit(String queue, String back) throws Exception {
         if (queue.equals("DLQ")) {
             queueManager.mqsc("ALTER QLOCAL(ORDERS) BOQNAME(' ')");
         }
-        String id = stoppingMessage();
-        assertThat(console.send(PORT + "/messages/" + id + "/move")).startsWith("200");
+        String id = deploy(Trouble.STOPPED, "order").get(0);
+        assertThat(post("messages/" + id + "/move").status).isEqualTo(200);
         fixed = true;
-        console.send(PORT + "/start");
-        assertThat(console.send(PORT + back.formatted(list(MessageQuery.ALL).get(0).messageId()))).startsWith("20");
+        post("start");
+        assertThat(post(back.formatted(list(MessageQuery.ALL).get(0).messageId())).status).isEqualTo(200);
 
         await().untilAsserted(() -> {
             assertThat(story("messageId=" + id)).last().asString().startsWith("COMMIT");
@@ -157,20 +134,6 @@ class WholeHistoryTest extends Incident {
         awaitStory(id, "FAILURE .*", "MOVE .*", "ACTION edited and resent .*", "COMMIT .*");
     }
 
-    private String stoppingMessage() throws Exception {
-        queueManager.mqsc("ALTER QLOCAL(ORDERS) BOTHRESH(0)");
-        startedPort("ORDERS", 1);
-        String id = put("order");
-        Ports.awaitState("LP.ORDERS", "STOPPED");
-        return id;
-    }
-
-    private String put(String body) throws Exception {
-        MQMessage message = Sender.jms("ORDERS", "", body);
-        sender.put("ORDERS", message);
-        return "ID:" + HexFormat.of().formatHex(message.messageId);
-    }
-
     private void awaitStory(String id, String... patterns) {
         await().untilAsserted(() -> assertThat(story("messageId=" + id)).zipSatisfy(List.of(patterns),
                 (line, pattern) -> assertThat(line).matches(pattern)));
@@ -178,16 +141,10 @@ class WholeHistoryTest extends Incident {
 
     /** Returns the kind and the text of each entry, the oldest first. */
     private List<String> story(String filter) {
-        JsonObject page = Json.createReader(new StringReader(
-                console.send(Http.get("/api", "/history?" + filter)).body.toString())).readObject();
         List<String> lines = new ArrayList<>();
-        page.getJsonArray("entries").getValuesAs(JsonObject.class)
+        get("/history?" + filter).getJsonArray("entries").getValuesAs(JsonObject.class)
                 .forEach(entry -> lines.add(entry.getString("kind") + " " + entry.getString("text")));
         Collections.reverse(lines);
         return lines;
-    }
-
-    private String search(String id) {
-        return MessagePages.search(console, id, Http.OPERATOR);
     }
 }

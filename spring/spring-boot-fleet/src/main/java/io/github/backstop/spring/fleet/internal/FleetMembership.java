@@ -68,7 +68,7 @@ final class FleetMembership implements AutoCloseable {
         QueueFigures figures = new QueueFigures(MessageCount.of(port.input()), MessageCount.of(port.backout()),
                 MessageCount.UNKNOWN, Stream.of(port.input(), port.backout())
                         .flatMap(queue -> queue.map(QueueSignal::oldest).stream()).min(Comparator.naturalOrder()),
-                "", 0);
+                "", 0, port.input().map(QueueSignal::sampledAt));
         return new QueueReport(figures, port.backout().stream()
                 .map(queue -> new QueueReport.Total(queue.queueManager(), queue.queue(), false, queue.depth()))
                 .toList(), List.of());
