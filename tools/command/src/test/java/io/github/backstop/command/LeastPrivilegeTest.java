@@ -105,6 +105,7 @@ class LeastPrivilegeTest {
     void theDefaultGrantsServeDeliveryAndEveryOperatorAction(String before) throws Exception {
         mq.mqsc(before);
         applyGrants("APP.ALIAS --maximum-retries 5");
+        mq.mqsc("SET AUTHREC PROFILE(DLQ) OBJTYPE(QUEUE) PRINCIPAL('app') AUTHADD(GET,BROWSE)");
         mq.recorder().start();
         ListenerPortMXBean port = start(Map.of("destination", "APP.ALIAS"));
 
@@ -189,6 +190,20 @@ class LeastPrivilegeTest {
 
         await().untilAsserted(() -> assertThat(Ports.port(PORT).getReason())
                 .contains("outageDetection", "GET,BROWSE,PUT,PASSALL,INQ on input queue APP.IN"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", " --features monitoring,actions,copy"})
+    void noGrantReachesOtherApplicationsDeadLetters(String features) throws Exception {
+        applyGrants("APP.IN --maximum-retries 5" + features);
+
+        MQQueueManager manager = new MqConnector(connection()).baseConnection();
+        for (int reading : List.of(CMQC.MQOO_BROWSE, CMQC.MQOO_INPUT_SHARED)) {
+            assertThatThrownBy(() -> manager.accessQueue("DLQ", reading)).hasMessageContaining("2035");
+        }
+        manager.disconnect();
+        assertThat(run("doctor APP.IN --maximum-retries 5" + features).out())
+                .contains("lacks GET,BROWSE, which reach every application's dead letters");
     }
 
     @Test

@@ -24,11 +24,13 @@ final class AuthorityChecks {
             A record for one name replaces a generic profile, so each grant repeats what the user can already open.
             It cannot repeat DSP, CHG, CLR or DLT: compare with DISPLAY ENTAUTH. Where the queue manager authorizes by
             group, PRINCIPAL changes the user's whole primary group; use --group.
-            GET or BROWSE on the dead-letter queue reaches every application's dead letters. Only operators need them.
             A put to another queue manager is checked against the transmission queue, unless it goes through a QREMOTE.
             For a cluster queue that is not local, that is SYSTEM.CLUSTER.TRANSMIT.QUEUE by default.""";
     /** A generic profile would cover the subscriptions of every application. */
     private static final String SUBSCRIPTION_QUEUE = "<DEST of the subscription>";
+
+    /** On the dead-letter queue, these reach the messages of every application. So doctor never asks for them. */
+    private static final Set<Authority> READING = Set.of(Authority.GET, Authority.BROWSE);
 
     private final MQQueueManager manager;
     private final Grantee grantee;
@@ -97,7 +99,8 @@ final class AuthorityChecks {
         if (missing.isEmpty()) {
             // an open that fails for another reason, as a get from a remote queue does, proves no authority
             return Finding.ok(subject, "the user has " + Authority.list(needed.stream().filter(authority ->
-                    authority != Authority.RESUME && probe.reason(authority) == CMQC.MQRC_NONE).toList()));
+                    authority != Authority.RESUME && probe.reason(authority) == CMQC.MQRC_NONE).toList())
+                    + (resource == Resource.DEAD_LETTER ? describeReading(probe) : ""));
         }
         List<Feature> lost = options.checked().stream()
                 .filter(feature -> !Collections.disjoint(feature.on(resource), missing)).toList();
@@ -112,6 +115,14 @@ final class AuthorityChecks {
                 + lost.stream().map(Feature::id).collect(Collectors.joining(", ")), grants);
     }
 
+    private String describeReading(AuthorityProbe deadLetters) {
+        Set<Authority> used = Feature.needed(options.checked(), Resource.DEAD_LETTER);
+        used.retainAll(READING);
+        Set<Authority> missing = deadLetters.missing(used);
+        return missing.isEmpty() ? "" : ". It lacks " + Authority.list(missing) + ", which reach every application's "
+                + "dead letters; add them only if this user's operators may list and redrive those";
+    }
+
     /** Returns the grant of all that the checked features need on this object. */
     String grant(Resource resource, String name) {
         return grant(resource, name, needed(resource));
@@ -122,6 +133,10 @@ final class AuthorityChecks {
     }
 
     private Set<Authority> needed(Resource resource) {
-        return Feature.needed(options.checked(), resource);
+        Set<Authority> needed = Feature.needed(options.checked(), resource);
+        if (resource == Resource.DEAD_LETTER) {
+            needed.removeAll(READING);
+        }
+        return needed;
     }
 }
