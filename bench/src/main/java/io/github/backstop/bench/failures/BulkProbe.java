@@ -78,7 +78,7 @@ public final class BulkProbe {
         AtomicLong delivered = new AtomicLong();
         BufferedReader requests = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
         try (Journal journal = Journal.inDirectory(directory, JMX); PlainLoops plain = new PlainLoops(tcpPort);
-                Inflow unused = Inflow.behindPort(spec, message -> delivered.incrementAndGet(), true)) {
+                Inflow _ = Inflow.behindPort(spec, message -> delivered.incrementAndGet(), true)) {
             BulkProbe probe = new BulkProbe(spec.getListenerPort(), delivered, journal, plain, directory);
             for (String line = requests.readLine(); line != null; line = requests.readLine()) {
                 String[] words = line.split(" ", 2);
