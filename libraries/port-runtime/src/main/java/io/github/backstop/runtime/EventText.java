@@ -118,7 +118,8 @@ record EventText(PortMessage message, String line) {
             case CONSUMER_FAILED -> text(port, PortMessage.CONSUMER_FAILED, reason, jmx);
             case MEMBER -> stop(port, nonDurable, PortMessage.STOPPED_BY_MEMBER, reason, jmx);
             case BEAN -> text(port, PortMessage.STOPPED_BY_BEAN, reason, jmx);
-            case CONFIGURATION -> StopWording.cannotRecover(reason) ? text(port, PortMessage.CANNOT_RECOVER, reason, jmx)
+            case CONFIGURATION -> StopWording.cannotRecover(reason)
+                    ? text(port, PortMessage.CANNOT_RECOVER, reason, jmx)
                     : text(port, PortMessage.CONFIGURATION_REFUSED, reason,
                             reason.contains(StopWording.RESTART_OR) ? " and" : "; correct them, then", jmx);
             case CLOSED -> text(port, PortMessage.CLOSED, reason);

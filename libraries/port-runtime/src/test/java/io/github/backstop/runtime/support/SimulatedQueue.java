@@ -105,7 +105,7 @@ public final class SimulatedQueue {
 
     private void startServer() {
         ListenerPortBuilder builder = ListenerPort.builder(new PortIdentity("simulated", "shop", "ORDERS"), consumer)
-                .settings(() -> settings).work(work).scheduler(time).clock(time).messages(model);
+                .settings(() -> settings).work(work).scheduler(time).time(time.asPortTime()).messages(model);
         directory.ifPresent(builder::crashNotes);
         port = builder.build();
         port.open();

@@ -2,6 +2,7 @@
 package io.github.backstop.runtime.support;
 
 import io.github.backstop.runtime.PortScheduler;
+import io.github.backstop.runtime.PortTime;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -12,7 +13,9 @@ import java.util.List;
 
 /** A clock and a scheduler that stand still until the test moves them. */
 public final class VirtualTime extends Clock implements PortScheduler {
-    private Instant now = Instant.parse("2026-01-01T00:00:00Z");
+    private static final Instant START = Instant.parse("2026-01-01T00:00:00Z");
+
+    private Instant now = START;
     private final List<Due> due = new ArrayList<>();
 
     private record Due(Instant at, Runnable task) { }
@@ -26,6 +29,26 @@ public final class VirtualTime extends Clock implements PortScheduler {
 
     public int timers() {
         return due.size();
+    }
+
+    /** As on a real machine, its monotonic clock has nothing to do with the time of day. */
+    PortTime asPortTime() {
+        return new PortTime() {
+            @Override
+            public Clock clock() {
+                return VirtualTime.this;
+            }
+
+            @Override
+            public long nanos() {
+                return Duration.between(START, now).toNanos();
+            }
+
+            @Override
+            public Timer schedule(Duration delay, Runnable task) {
+                return VirtualTime.this.schedule(delay, task);
+            }
+        };
     }
 
     void cancelTimers() {
