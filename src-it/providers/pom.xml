@@ -15,13 +15,11 @@
   <packaging>jar</packaging>
 
   <name>Backstop :: Other providers</name>
-  <description>Tests only: wrapped adapters and their brokers in the test's JVM. A module of its own, because the
-    Artemis broker needs another release of the journal than the queue manager.</description>
+  <description>Tests only: wrapped adapters and their brokers in the test's JVM.</description>
 
   <properties>
     <maven.deploy.skip>true</maven.deploy.skip>
     <maven.install.skip>true</maven.install.skip>
-    <artemis-journal.version>${artemis.version}</artemis-journal.version>
     <protonj2.version>1.5.0</protonj2.version>
   </properties>
 

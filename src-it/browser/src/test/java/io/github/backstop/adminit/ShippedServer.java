@@ -65,7 +65,7 @@ final class ShippedServer implements AutoCloseable {
     void startLiberty(String elements) throws IOException {
         Path server = home.resolve("usr/servers/shop");
         Map<String, String> environment = Map.of("WLP_USER_DIR", home.resolve("usr").toString(),
-                "JAVA_HOME", Program.JDK.toString());
+                "JAVA_HOME", Program.JDK_25.toString());
         if (!Files.exists(server)) {
             new Program(home.resolve("create.log"), environment, "bash", LIBERTY.resolve("bin/server"), "create",
                     "shop").awaitSuccess();
@@ -89,7 +89,7 @@ final class ShippedServer implements AutoCloseable {
     }
 
     void startWildFly(Path application) throws IOException {
-        Map<String, String> environment = Map.of("JAVA_HOME", Program.JDK.toString());
+        Map<String, String> environment = Map.of("JAVA_HOME", Program.JDK_25.toString());
         Path base = home.resolve("standalone");
         new Program(home.resolve("copy.log"), environment, "cp", "-R", WILDFLY.resolve("standalone"), base)
                 .awaitSuccess();

@@ -11,7 +11,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Map;
 import java.util.Optional;
 import java.util.jar.JarEntry;
 import java.util.jar.JarOutputStream;
@@ -244,8 +243,7 @@ abstract class ChaosServer implements AutoCloseable {
 
         @Override
         void stop() {
-            new Command(site.directory(), "stop", "bash", Site.server("liberty").resolve("bin/server"), "stop", "shop")
-                    .with(Map.of("WLP_USER_DIR", site.directory().resolve("usr").toString())).run();
+            Liberty.command(site, "stop", "stop").run();
         }
     }
 }

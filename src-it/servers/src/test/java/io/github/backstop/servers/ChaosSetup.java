@@ -3,6 +3,7 @@ package io.github.backstop.servers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.backstop.testing.database.DatabaseProduct;
 import io.github.backstop.testing.database.DatabaseServer;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -73,9 +74,14 @@ record ChaosSetup(Site site, ChaosPool pool, List<String> libraries, Optional<In
     }
 
     /** The distribution has a file only where the server needs one of Backstop's data sources. */
-    private String database(String extension) {
+    String database(String extension) {
         String file = pool.product() + "." + extension;
-        return read(Files.exists(OWN.resolve(file)) ? OWN : SHIPPED, file);
+        String text = read(Files.exists(OWN.resolve(file)) ? OWN : SHIPPED, file);
+        if (pool.product() != DatabaseProduct.MARIADB) {
+            return text;
+        }
+        return change(text, "(?<=\\?)socketTimeout(\\\\?=)",
+                "sslMode$1disable" + (extension.equals("xml") ? "&amp;" : "&") + "$0");
     }
 
     private Path write(String text, String destination) {

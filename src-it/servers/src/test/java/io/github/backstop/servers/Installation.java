@@ -78,6 +78,9 @@ final class Installation implements AutoCloseable {
         Path home = site.copy(Site.server(server), server);
         run("find " + server + " -path '*/bin/*' -o -name nadmin | xargs chmod +x");
         putOnPath(home.resolve("bin"));
+        if (server.equals("wildfly") || server.equals("liberty")) {
+            environment.putAll(CurrentJava.ENVIRONMENT);
+        }
         return home;
     }
 

@@ -30,8 +30,12 @@ final class Liberty implements Server {
 
     /** Starts the server whose files are in {@link #SERVER}. */
     ServerProcess launch(Site site) {
-        return new Command(site.directory(), "server", "bash", Site.server("liberty").resolve("bin/server"), "run",
-                "shop").with(Map.of("WLP_USER_DIR", site.directory().resolve("usr").toString()))
-                .start().awaitOutput("CWWKF0011I");
+        return command(site, "server", "run").start().awaitOutput("CWWKF0011I");
+    }
+
+    /** @param action of Liberty's script, for the server whose files are in {@link #SERVER} */
+    static Command command(Site site, String name, String action) {
+        return new Command(site.directory(), name, "bash", Site.server("liberty").resolve("bin/server"), action, "shop")
+                .with(CurrentJava.ENVIRONMENT).with(Map.of("WLP_USER_DIR", site.directory().resolve("usr").toString()));
     }
 }

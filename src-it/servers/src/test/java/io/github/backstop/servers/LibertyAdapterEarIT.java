@@ -11,6 +11,7 @@ class LibertyAdapterEarIT extends AdapterEarContract {
     void install(Installation shop, AdapterEar ear, int mqPort) throws IOException {
         ear.writeForLiberty();
         shop.set("LIBERTY", Site.server("liberty"));
+        shop.set("JAVA_HOME", CurrentJava.HOME);
         shop.set("WLP_USER_DIR", shop.file("usr"));
         String shipped = Files.readString(shop.file("setup/production/liberty.xml"));
         shop.site().write(shipped.substring(0, shipped.indexOf("<resourceAdapter")).replace("9080", "-1") + """

@@ -15,7 +15,6 @@ import io.github.backstop.servers.relay.SingletonReplier;
 import io.github.backstop.servers.relay.StatelessReplier;
 import io.github.backstop.testing.FreePorts;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -142,8 +141,7 @@ class LibertyKeptSessionsIT {
     void anApplicationSendsWhileTheServerStops() {
         pauses.close();
 
-        new Command(site.directory(), "stop", "bash", Site.server("liberty").resolve("bin/server"), "stop", "shop")
-                .with(Map.of("WLP_USER_DIR", site.directory().resolve("usr").toString())).run();
+        Liberty.command(site, "stop", "stop").run();
 
         await().until(server::hasEnded);
         assertThat(queues.texts(Farewell.QUEUE))

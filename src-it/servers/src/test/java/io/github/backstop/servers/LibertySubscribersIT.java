@@ -66,7 +66,6 @@ class LibertySubscribersIT extends SubscribersContract {
     }
 
     private void run(String action) {
-        new Command(site.directory(), action, "bash", Site.server("liberty").resolve("bin/server"), action, "shop")
-                .with(Map.of("WLP_USER_DIR", site.directory().resolve("usr").toString())).run();
+        Liberty.command(site, action, action).run();
     }
 }

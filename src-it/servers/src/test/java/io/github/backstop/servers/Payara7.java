@@ -13,6 +13,6 @@ final class Payara7 {
 
     /** It needs Java 21 or later, and the tests themselves run on 17. */
     static Path java() {
-        return Path.of(System.getProperty("servers.jdk25"), "bin", "java");
+        return CurrentJava.java();
     }
 }

@@ -39,7 +39,7 @@ final class PayaraEmbedded implements Server {
         // With all the tests on its class path, the server would not load an application's classes from its archive.
         Path main = new Archive().classes("", PayaraEmbedded.class, Server.class, Site.class, ServerProcess.class)
                 .write(site.directory().resolve("main.jar"));
-        return start(site, Path.of(System.getProperty("java.home"), "bin", "java"),
+        return start(site, CurrentJava.java(),
                 Site.server("glassfish-embedded.jar") + ":" + main + ":" + String.join(":", libraries),
                 Path.of("src/test/resources/glassfish-domain.xml"), commands, httpPort,
                 "-Dorg.jboss.weld.bootstrap.concurrentDeployment=false",

@@ -28,7 +28,6 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Tag("recovery")
 @Timeout(value = 20, unit = TimeUnit.MINUTES)
 class PayaraRestartsIT {
-    private static final Path SHIPPED = Path.of("../../tools/distribution/src/dist/setup/production");
     private static final String WAITS = "BSTP2816W";
 
     private final ClientQueues queues = new ClientQueues("QM1", """
@@ -122,10 +121,11 @@ class PayaraRestartsIT {
         network = new Network(database.port());
         site = Site.prepare("PayaraRestartsIT", "", queues.port(), providers);
         libraries = ChaosDatabase.copyLibraries(site, kind);
-        new ChaosSetup(site, ChaosPool.of(kind), libraries).writeVariables(network.port());
+        ChaosSetup setup = new ChaosSetup(site, ChaosPool.of(kind), libraries);
+        setup.writeVariables(network.port());
         new Archive().classes("", bean).write(site.directory().resolve("shop.jar"));
         site.write("set configs.config.server-config.transaction-service.automatic-recovery=true\n"
-                + Files.readString(SHIPPED.resolve(kind + ".asadmin"))
+                + setup.database("asadmin")
                 + Files.readString(site.guide(commands, "port.asadmin", changes)), "setup.asadmin");
         launch();
     }

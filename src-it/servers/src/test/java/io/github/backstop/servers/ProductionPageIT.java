@@ -103,11 +103,12 @@ class ProductionPageIT {
     @Test
     void liberty() throws IOException {
         change("liberty.xml", "9080", httpPort);
+        environment.putAll(CurrentJava.ENVIRONMENT);
         environment.putAll(Map.of("LIBERTY", Site.server("liberty").toString(),
                 "WLP_USER_DIR", site.directory().resolve("wlp/usr").toString()));
         try (ServerProcess server = shell("server", page("mkdir ", "cp ", SAVE + "wlp", "printf ", "wlp/bin/")
                 .replace("choose-a-password", PASSWORD).replace("wlp/bin/", "bash \"$LIBERTY\"/bin/")).start()) {
-            server.awaitOutput("CWWKF0011I");
+            CurrentJava.assertRuns(server.awaitOutput("CWWKF0011I"));
             assertThat(deliverAndPassTheCheck(httpPort)).as("the sample bean uses no database").contains(NOT_SCANNED);
         }
     }
@@ -129,6 +130,7 @@ class ProductionPageIT {
         useOwnBean(wildFlyDescriptors(site));
         wildFly.addUser(home, "operator", PASSWORD, "backstop-operator");
         try (ServerProcess server = wildFly.launch(home)) {
+            CurrentJava.assertRuns(server);
             wildFly.configure(site, site.directory().resolve("setup/production/postgresql.cli"));
             wildFly.configure(site, site.directory().resolve("setup/production/wildfly.cli"));
             assertThat(deliverAndPassTheCheck(wildFly.httpPort())).doesNotContain("ExampleDS", NOT_SCANNED);

@@ -179,7 +179,7 @@ class ReplicasIT {
 
         ServerProcess start() {
             return new Command(root.directory(), "server", "bash", Site.server("liberty").resolve("bin/server"), "run",
-                    "defaultServer").with(variables).start();
+                    "defaultServer").with(CurrentJava.ENVIRONMENT).with(variables).start();
         }
 
         String probe(String name) throws IOException, InterruptedException {

@@ -46,7 +46,7 @@ final class WildFly implements Server {
                 "standalone-full.xml", "-Djboss.server.base.dir=" + base,
                 "-Djboss.socket.binding.port-offset=" + offset));
         words.addAll(List.of(options));
-        return new Command(site.directory(), "server", words.toArray()).start().awaitOutput("WFLYSRV0025");
+        return command(site, "server", words.toArray()).start().awaitOutput("WFLYSRV0025");
     }
 
     static int freeOffset() {
@@ -73,21 +73,26 @@ final class WildFly implements Server {
     /** A user of the realm for applications. */
     void addUser(Site site, String name, String password, String group) {
         Path configuration = site.directory().resolve("standalone/configuration");
-        new Command(site.directory(), "add-user", "bash", home(site).resolve("bin/add-user.sh"), "-a", "-s", "-sc",
+        command(site, "add-user", "bash", home(site).resolve("bin/add-user.sh"), "-a", "-s", "-sc",
                 configuration, "-dc", configuration, "-u", name, "-p", password, "-g", group).run();
         WildFlyPasswords.rehash(configuration, name, password);
     }
 
     /** Runs a line that calls jboss-cli.sh. */
     void runInShell(Site site, String line) {
-        new Command(site.directory(), "cli", "bash", "-ec", "jboss-cli.sh() { bash \"$0\" --controller=127.0.0.1:"
+        command(site, "cli", "bash", "-ec", "jboss-cli.sh() { bash \"$0\" --controller=127.0.0.1:"
                 + (MANAGEMENT + offset) + " --timeout=" + CONNECT_MILLIS + " \"$@\"; }\n" + line,
                 home(site).resolve("bin/jboss-cli.sh")).run();
     }
 
     void configure(Site site, Path commands) {
-        new Command(site.directory(), "cli", "bash", home(site).resolve("bin/jboss-cli.sh"), "--connect",
+        command(site, "cli", "bash", home(site).resolve("bin/jboss-cli.sh"), "--connect",
                 "--controller=127.0.0.1:" + (MANAGEMENT + offset), "--timeout=" + CONNECT_MILLIS,
                 "--file=" + commands).run();
+    }
+
+    private static Command command(Site site, String name, Object... words) {
+        Command command = new Command(site.directory(), name, words);
+        return site.edition() == Edition.JAVAX ? command : command.with(CurrentJava.ENVIRONMENT);
     }
 }

@@ -38,8 +38,9 @@ public enum DatabaseProduct {
         return server;
     }
 
+    /** MariaDB's driver demands TLS by default, and the tests' relays must read its requests. */
     public String url(int port, String database) {
-        return "jdbc:" + this + "://127.0.0.1:" + port + "/" + database;
+        return "jdbc:" + this + "://127.0.0.1:" + port + "/" + database + (this == MARIADB ? "?sslMode=disable" : "");
     }
 
     @Override
