@@ -16,7 +16,7 @@ final class Licences {
 
             Backstop is under the Apache License 2.0. These libraries come with it, each under its own licence.
             `licenses` has the text of each licence that has an SPDX name, and each library's own notices.
-            `%s` says which archives contain a library. The sources are at the projects' addresses.
+            `{sbom}` says which archives contain a library. The sources are at the projects' addresses.
 
             | Library | Version | Licence | Project |
             |---|---|---|---|
@@ -29,7 +29,7 @@ final class Licences {
     /** Returns the files by their names in the distribution. */
     static Map<String, byte[]> files(List<Part> parts, String listName, String sbomName) throws IOException {
         Map<String, byte[]> files = new TreeMap<>();
-        StringBuilder list = new StringBuilder(HEADING.formatted(sbomName));
+        StringBuilder list = new StringBuilder(HEADING.replace("{sbom}", sbomName));
         for (Part part : parts) {
             Terms terms = part.terms();
             String directory = "licenses/" + part.artifact() + "-" + part.version() + "/";

@@ -84,7 +84,8 @@ public final class InstallClientCommand implements Callable<Integer> {
     private void prepareNamed(Replacements replacements) throws IOException {
         for (Path archive : archives) {
             if (!Files.isRegularFile(archive)) {
-                throw new IOException("there is no file " + archive + (Extras.has(archive) ? "; " + Extras.UNPACK : ""));
+                throw new IOException("there is no file " + archive
+                        + (Extras.has(archive) ? "; " + Extras.UNPACK : ""));
             }
             prepare(archive, replacements);
             if (unchanged.containsKey(archive)) {

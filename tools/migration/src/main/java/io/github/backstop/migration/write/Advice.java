@@ -34,7 +34,8 @@ public final class Advice {
         clientChanges(plan).forEach(text -> lines.add("BSTP2420I " + text));
         if (plan.namespace() == Namespace.JAVAX) {
             lines.add("BSTP2406I the files are for javax: install backstop-javax.rar from backstop-*-extras.zip "
-                    + "on Open Liberty or WildFly 26, with Java 17 or later; for Jakarta EE, migrate with --target jakarta");
+                    + "on Open Liberty or WildFly 26, with Java 17 or later; "
+                    + "for Jakarta EE, migrate with --target jakarta");
         }
         List<String> old = plan.origin().liberty().features().stream().filter(LibertyFeatures::isTooOldForConsole)
                 .toList();
