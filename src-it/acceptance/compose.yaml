@@ -20,6 +20,7 @@ services:
       - 127.0.0.1:${MQ_PORT:-1414}:1414
     volumes:
       - ./acceptance.mqsc:/etc/mqm/90-backstop.mqsc:ro,z
+      - ./throwaway.mqsc:/etc/mqm/91-backstop.mqsc:ro,z
     healthcheck:
       test: [CMD, chkmqready]
       interval: 5s

@@ -127,6 +127,20 @@ class AcceptanceSuiteTest {
     }
 
     @Test
+    void onASharedQueueManagerItAsksForGrantsOnItsOwnSubscriptionsOnly() throws Exception {
+        mq.mqsc("DELETE AUTHREC PROFILE('SYSTEM.MANAGED.DURABLE.**') OBJTYPE(QUEUE) PRINCIPAL('app')");
+        mq.mqsc(Files.readString(Path.of("acceptance.mqsc")));
+
+        assertThat(run()).as(output()).isOne();
+        List<String> grants = output().lines().map(String::strip).filter(line -> line.startsWith("SET AUTH")).toList();
+        assertThat(grants).hasSize(2).noneMatch(grant -> grant.contains("*"));
+
+        mq.mqsc(String.join("\n", grants));
+        assertThat(run()).as(output()).isZero();
+        assertThat(mq.mqsc("DISPLAY SUB(*)")).doesNotContain("backstop-acceptance");
+    }
+
+    @Test
     void needsNoObjectOutsideItsPrefixAndLeavesSuchADeadLetterQueueAlone() throws Exception {
         mq.mqsc(Files.readString(Path.of("acceptance.mqsc")).replace("DEV.", "TRY.") + """
                 DELETE AUTHREC PROFILE('DEV.**') OBJTYPE(QUEUE) PRINCIPAL('app')

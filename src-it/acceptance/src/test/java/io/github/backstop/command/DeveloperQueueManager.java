@@ -29,7 +29,7 @@ final class DeveloperQueueManager implements AutoCloseable {
 
     DeveloperQueueManager(String... options) throws IOException {
         ProcessBuilder builder = StandInArchive.java(Backstop.class.getName(), "qmgr", "--developer", "--port=" + port,
-                "--mqsc=acceptance.mqsc", "--mqsc-prompt");
+                "--mqsc=acceptance.mqsc", "--mqsc=throwaway.mqsc", "--mqsc-prompt");
         builder.command().removeIf(option -> option.startsWith("-XX:Tiered")); // it hashes passwords
         builder.command().addAll(List.of(options));
         builder.environment().putAll(Map.of("MQ_APP_PASSWORD", PASSWORD, "MQ_ADMIN_PASSWORD", PASSWORD));

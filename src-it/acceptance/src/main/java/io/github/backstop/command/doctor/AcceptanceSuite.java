@@ -9,6 +9,7 @@ import io.github.backstop.connector.authority.Grantee;
 import io.github.backstop.dlq.ClientLocale;
 import io.github.backstop.ra.mq.MqFailure;
 import io.github.backstop.ra.requeue.QueueInquiry;
+import jakarta.jms.JMSException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -126,6 +127,22 @@ public final class AcceptanceSuite {
         String avoidance = "apply acceptance.mqsc and try again, or " + ProbedFeature.TOPICS.avoidance();
         report.require(topic.play("question about a subscription", InquiryScenario::play,
                 "give each new topic or selector a new subscriptionName"));
+        try {
+            ScratchBranch.rollBackLeftovers(topic);
+            List<String> grants = SuiteSubscriptions.missingGrants(topic, grantee);
+            if (!grants.isEmpty()) {
+                report.require(Finding.error("subscriptions", "the user has no grant on the queues of the suite's two "
+                        + "subscriptions, which stay; grant this, and run again", grants.toArray(String[]::new)));
+                return;
+            }
+            managedQueues(topic, avoidance);
+            SuiteSubscriptions.removeAll(topic);
+        } catch (JMSException | ProbeFailure e) {
+            report.require(Finding.error("subscriptions", Probe.advise(Probe.describe(e), avoidance)));
+        }
+    }
+
+    private void managedQueues(Scratch topic, String avoidance) throws MQException, InterruptedException {
         report.require(topic.play("name of a subscription's queue", ManagedQueueScenarios::name, avoidance));
         report.require(topic.play("put to a subscription's queue", ManagedQueueScenarios::put, avoidance));
         report.require(topic.play("get beside a subscriber", ManagedQueueScenarios::get, avoidance));

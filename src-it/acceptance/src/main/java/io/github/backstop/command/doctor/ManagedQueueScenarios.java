@@ -8,13 +8,10 @@ import jakarta.jms.JMSException;
 import jakarta.jms.Message;
 import jakarta.jms.MessageConsumer;
 import jakarta.jms.Session;
-import jakarta.jms.Topic;
 import java.io.IOException;
 
 /** Tries what IBM's documents leave open about the queue of an unshared durable subscription. */
 final class ManagedQueueScenarios {
-    /** The client id and the subscription's name. They never change, so a run removes what an earlier one left. */
-    private static final String NAME = "backstop-acceptance-queue";
 
     private interface Step {
         String run(Session session, MessageConsumer subscriber, String queue)
@@ -57,21 +54,11 @@ final class ManagedQueueScenarios {
 
     private static String subscribed(Scratch scratch, Step step)
             throws JMSException, MQException, IOException, ProbeFailure {
-        try (Connection connection = scratch.connector().connection(scratch.queueManagerId())) {
-            connection.setClientID(NAME);
-            connection.start();
+        try (Connection connection = SuiteSubscriptions.UNSHARED.connect(scratch)) {
             Session session = connection.createSession(Session.SESSION_TRANSACTED);
-            Topic topic = TopicProbes.topic(scratch, session);
-            session.createDurableConsumer(topic, NAME).close();
-            session.unsubscribe(NAME);
-            session.createDurableConsumer(topic, NAME).close();
-            try {
-                TopicProbes.requireThreshold(scratch, NAME, NAME);
-                try (MessageConsumer subscriber = session.createDurableConsumer(topic, NAME)) {
-                    return step.run(session, subscriber, TopicProbes.queueOf(subscriber));
-                }
-            } finally {
-                session.unsubscribe(NAME);
+            SuiteSubscriptions.UNSHARED.prepare(scratch, session);
+            try (MessageConsumer subscriber = SuiteSubscriptions.UNSHARED.open(scratch, session)) {
+                return step.run(session, subscriber, TopicProbes.queueOf(subscriber));
             }
         }
     }

@@ -17,8 +17,7 @@ import javax.management.JMException;
 /** Resends a moved publication to its durable subscription, whose queue takes a put only with an explicit grant. */
 final class SubscriptionScenario {
 
-    /** It never changes, so a run removes the subscription that an earlier one left. */
-    private static final String NAME = "backstop-acceptance";
+    private static final String NAME = SuiteSubscriptions.SHARED.subscription;
 
     private SubscriptionScenario() { }
 
@@ -33,24 +32,17 @@ final class SubscriptionScenario {
     }
 
     static String play(Scratch scratch) throws JMSException, MQException, InterruptedException, ProbeFailure {
-        ScratchBranch.rollBackLeftovers(scratch);
-        try (Connection connection = scratch.connector().connection(scratch.queueManagerId())) {
-            connection.start();
+        try (Connection connection = SuiteSubscriptions.SHARED.connect(scratch)) {
             Session session = connection.createSession(Session.SESSION_TRANSACTED);
-            Topic topic = TopicProbes.topic(scratch, session);
-            session.createSharedDurableConsumer(topic, NAME).close();
-            session.unsubscribe(NAME);
-            MessageConsumer other = session.createConsumer(topic);
-            session.createSharedDurableConsumer(topic, NAME).close();
+            String queue = SuiteSubscriptions.SHARED.prepare(scratch, session);
+            MessageConsumer other = session.createConsumer(TopicProbes.topic(scratch, session));
             try {
-                String queue = TopicProbes.requireThreshold(scratch, "", NAME).queue();
                 TopicProbes.publish(scratch, session, ScratchMessages.GOOD);
                 failAndResend(scratch, queue);
                 ProbeFailure.unless(other.receiveNoWait() != null && other.receiveNoWait() == null,
                         "another subscriber did not get the publication exactly once");
             } finally {
                 TopicProbes.removeMoved(scratch, session);
-                session.unsubscribe(NAME);
             }
         }
         return "a moved publication returned to its durable subscription, and to no other";
