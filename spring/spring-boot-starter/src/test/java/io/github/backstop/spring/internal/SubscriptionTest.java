@@ -10,6 +10,7 @@ import io.github.backstop.ra.server.Ports;
 import jakarta.jms.ConnectionFactory;
 import jakarta.jms.JMSContext;
 import jakarta.jms.JMSException;
+import jakarta.jms.JMSProducer;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -32,6 +33,9 @@ class SubscriptionTest {
             DEFINE QMODEL(MODEL) DEFTYPE(PERMDYN) BOTHRESH(0) BOQNAME(BOQ)
             DEFINE TOPIC(RATES) TOPICSTR('rates') MDURMDL(MODEL)"""));
     private final MQConnectionFactory connections = Site.factory(site.queueManager.port());
+    /** Open throughout, because IBM's client can fail on a connection that opens as the last other one closes. */
+    private final JMSContext client = site.client();
+    private final JMSProducer publisher = client.createProducer();
 
     static class Application {
         final List<String> seen = new CopyOnWriteArrayList<>();
@@ -53,6 +57,7 @@ class SubscriptionTest {
 
     @AfterEach
     void close() {
+        client.close();
         site.close();
     }
 
@@ -104,9 +109,7 @@ class SubscriptionTest {
     }
 
     private void publish(List<String> texts) {
-        try (JMSContext client = site.client()) {
-            texts.forEach(text -> client.createProducer().send(client.createTopic("rates/eur"), text));
-        }
+        texts.forEach(text -> publisher.send(client.createTopic("rates/eur"), text));
     }
 
     private void assertAllFiveArrive(Map<String, String> properties) {
