@@ -27,7 +27,7 @@ public final class PooledSession {
     private final MessageSource source;
     private final PortTime time;
     private final Map<String, MessageConsumer> kept = new HashMap<>(); // by selector
-    private PortDestination destination;
+    private PortDestination otherDestination; // null while the session reads the port's own
     private MessageConsumer consumer;
     private String selector; // of the consumer
     private boolean hasBuffers;
@@ -45,7 +45,6 @@ public final class PooledSession {
         this.lender = lender;
         this.local = local;
         this.source = source;
-        destination = source.destination();
         lastGetNanos = time.nanos();
     }
 
@@ -117,7 +116,11 @@ public final class PooledSession {
 
     /** Replaces the port's destination. Call it before the first consumer opens. */
     public void receiveFrom(PortDestination other) {
-        destination = other;
+        otherDestination = other;
+    }
+
+    private PortDestination destination() {
+        return otherDestination == null ? source.destination() : otherDestination;
     }
 
     /** Returns the session's own consumer of the port's destination, and opens it if necessary. */
@@ -131,7 +134,7 @@ public final class PooledSession {
             closeConsumer();
         }
         if (consumer == null) {
-            consumer = destination.consumer(session, wanted);
+            consumer = destination().consumer(session, wanted);
             selector = wanted;
         }
         return consumer;
@@ -141,7 +144,7 @@ public final class PooledSession {
     public MessageConsumer keptConsumer(String wanted) throws JMSException {
         MessageConsumer open = kept.get(wanted);
         if (open == null) {
-            open = destination.consumer(session, wanted);
+            open = destination().consumer(session, wanted);
             kept.put(wanted, open);
         }
         return open;
