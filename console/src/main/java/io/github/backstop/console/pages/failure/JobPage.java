@@ -124,7 +124,7 @@ public record JobPage(Visit visit, JobStatus status, List<NewFailures> newFailur
     }
 
     public boolean followsMessages() {
-        return status.checkedAt().isPresent();
+        return !status.dryRun() && status.checkedAt().isPresent();
     }
 
     /** Resent messages may fail again after the job has ended, so its page keeps refreshing for a while. */
