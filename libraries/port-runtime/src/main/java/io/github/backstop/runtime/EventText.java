@@ -121,7 +121,7 @@ record EventText(PortMessage message, String line) {
             case CONFIGURATION -> StopWording.cannotRecover(reason)
                     ? text(port, PortMessage.CANNOT_RECOVER, reason, jmx)
                     : text(port, PortMessage.CONFIGURATION_REFUSED, reason,
-                            reason.contains(StopWording.RESTART_OR) ? " and" : "; correct them, then", jmx);
+                            StopWording.offersRestart(reason) ? " and" : "; correct them, then", jmx);
             case CLOSED -> text(port, PortMessage.CLOSED, reason);
         };
     }

@@ -24,4 +24,9 @@ public final class StopWording {
     public static boolean cannotRecover(String reason) {
         return reason.startsWith(RefusedPrepares.CANNOT_RECOVER);
     }
+
+    /** Returns whether a refusal says by itself what to correct, and that this needs a restart. */
+    public static boolean offersRestart(String reason) {
+        return reason.contains(RESTART_OR);
+    }
 }
