@@ -4,6 +4,8 @@ package io.github.backstop.console.failures.actions;
 import io.github.backstop.console.failures.Requester;
 import io.github.backstop.console.failures.index.IndexedMessage;
 import io.github.backstop.console.failures.query.Selector;
+import io.github.backstop.console.text.RefusedRequestException;
+import io.github.backstop.console.text.Wording;
 import io.github.backstop.fleet.ports.PortRefusedException;
 import io.github.backstop.fleet.queues.FailureQueue;
 import io.github.backstop.fleet.queues.ListenerPortMXBean;
@@ -24,7 +26,7 @@ record OwnOrigin(JobContext context, Selector selector) {
             // The port's move has written the origin into the copy, and the port refuses another queue's.
             ListenerPortMXBean.Content copy = context.ports().port(port.port()).readMessage(place.name(), name, 0);
             if (copy != null && copy.message().origin().isEmpty()) {
-                throw new PortRefusedException(unknown("another application may use " + found.queue().name()
+                throw new RefusedRequestException(unknown("another application may use " + found.queue().name()
                         + " too"));
             }
             return;
@@ -50,7 +52,8 @@ record OwnOrigin(JobContext context, Selector selector) {
         boolean mayBeOwn = origins.stream().anyMatch(own::isSame);
         if (origins.size() == 1 && !mayBeOwn && !origins.get(0).isUnresolved()) {
             Source other = origins.get(0);
-            throw other.queue().isEmpty() ? refusal(found, "it came from " + other.description(), "TARGET")
+            throw other.queue().isEmpty()
+                    ? refusal(found, Wording.of("it came from %s", other.description()), "")
                     : sentElsewhere(found, other.queue());
         }
         if (origins.size() == 1 && mayBeOwn && row.originAssumed()) {
@@ -58,13 +61,13 @@ record OwnOrigin(JobContext context, Selector selector) {
                 return;
             }
             throw refusal(found, unknown("only its jms.Dst names " + own.name() + ", as that of another "
-                    + "application's copy would"), "TARGET");
+                    + "application's copy would"), "");
         }
         String others = origins.stream().filter(origin -> !own.isSame(origin)).map(Source::description)
                 .collect(Collectors.joining(" or "));
         throw refusal(found, unknown(others.isEmpty() || !requester.anyQueue()
                 ? "another application may use " + found.queue().name() + " too"
-                : "it may have come from " + others), "TARGET");
+                : "it may have come from " + others), "");
     }
 
     private boolean hasFailedOnlyOn(PortQueues port, IndexedMessage row, FailureQueue queue) {
@@ -73,16 +76,22 @@ record OwnOrigin(JobContext context, Selector selector) {
         return !witnesses.isEmpty() && witnesses.stream().allMatch(user -> user.input().is(port.input().base()));
     }
 
-    private static String unknown(String why) {
-        return "its origin is unknown, and " + why + " (resend-failed ID --origin PORT chooses one)";
+    private static Wording unknown(String why) {
+        String option = "resend-failed ID --origin PORT chooses one";
+        return Wording.of("its origin is unknown, and %s (%s)", why,
+                new Wording(option, option, "you can choose one when you resend it under Failed messages"));
     }
 
-    private static PortRefusedException sentElsewhere(NamedMessages found, String queue) {
-        return refusal(found, "it was sent to queue " + queue + ", not to " + found.port().input().name(), queue);
+    private static RefusedRequestException sentElsewhere(NamedMessages found, String queue) {
+        return refusal(found, Wording.of("it was sent to queue %s, not to %s", queue, found.port().input().name()),
+                queue);
     }
 
-    private static PortRefusedException refusal(NamedMessages found, String why, String target) {
-        return new PortRefusedException(why + "; name the target with: queue-work PORT move " + found.queue().name()
-                + " " + target + " --id ID (redrive a dead letter first)");
+    /** @param target empty if it is not known */
+    private static RefusedRequestException refusal(NamedMessages found, Wording why, String target) {
+        String command = "name the target with: queue-work PORT move " + found.queue().name() + " "
+                + (target.isEmpty() ? "TARGET" : target) + " --id ID (redrive a dead letter first)";
+        return new RefusedRequestException("%s; %s", why,
+                new Wording(command, command, "to name the target, use Move under Failed messages"));
     }
 }
