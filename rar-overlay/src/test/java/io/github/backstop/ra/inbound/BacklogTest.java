@@ -31,7 +31,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** A port keeps its guarantees while its sessions receive directly. */
 @Tag("client")
-@Tag("slow")
+@Tag("adapter")
 class BacklogTest {
 
     private final Site site = new Site("DEFINE QLOCAL(BOQ)\nDEFINE QLOCAL(Q1) BOTHRESH(3) BOQNAME(BOQ) DEFREADA(YES)");

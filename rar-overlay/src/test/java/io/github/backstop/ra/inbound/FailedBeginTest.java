@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * C23).
  */
 @Tag("client")
-@Tag("slow")
+@Tag("adapter")
 class FailedBeginTest {
     private Site site;
 

@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** With the profile, a fault of a queue or channel stops only that queue's ports, and only until it is fixed. */
 @Tag("client")
-@Tag("slow")
+@Tag("adapter")
 class FullBackoutQueueTest {
     private final Site site = new Site("""
             DEFINE QLOCAL(BOQ) MAXDEPTH(0)

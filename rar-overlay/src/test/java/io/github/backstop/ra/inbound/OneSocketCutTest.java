@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** One socket breaks after a commit, so that no delivery fails, while IBM's consumer waits for the session. */
 @Tag("client")
-@Tag("slow")
+@Tag("adapter")
 class OneSocketCutTest {
     @ParameterizedTest(name = "the socket of the {0}")
     @CsvSource({"session, 1", "connection, 0"})

@@ -39,7 +39,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** outageDetection with IBM's client. Messages named "bad" always fail, and all do during an outage. */
 @Tag("client")
-@Tag("slow")
+@Tag("adapter")
 class OutageDetectionTest {
     private static final String PORT = "outage";
 

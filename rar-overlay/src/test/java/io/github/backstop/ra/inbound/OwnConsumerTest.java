@@ -30,7 +30,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The port's own connection consumer (engine=BACKSTOP): B1, B4, B9, B10, C3 to C5, decision 4. */
 @Tag("client")
-@Tag("slow")
+@Tag("adapter")
 class OwnConsumerTest {
     private static final String QUEUES = "DEFINE QLOCAL(BOQ)\nDEFINE QLOCAL(Q1)";
 

@@ -35,7 +35,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Outages that meet a second fault, on a port with outageDetection, a threshold and IBM's client. */
 @Tag("client")
-@Tag("slow")
+@Tag("adapter")
 class PauseGapsTest {
 
     private final Service service = new Service();
@@ -246,7 +246,6 @@ class PauseGapsTest {
     }
 
     @Test
-    @Tag("adapter")
     void aPausedTopicPortResumesWhenAnotherServerHasTakenThePublications() throws Exception {
         queues("BOTHRESH(0)");
         Consumer<BackstopActivationSpec> shared = detecting().andThen(spec -> {

@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** An unbroken run of poison messages, as an outage makes it, costs the same for each message. */
 @Tag("client")
-@Tag("slow")
+@Tag("adapter")
 class PoisonRunTest {
     private static final int MESSAGES = 8;
 

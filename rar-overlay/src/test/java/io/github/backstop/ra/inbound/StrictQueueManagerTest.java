@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Ports on a queue manager that does what IBM's documents allow, however inconvenient. */
 @Tag("client")
-@Tag("slow")
+@Tag("adapter")
 class StrictQueueManagerTest {
     private static final String QUEUES = "DEFINE QLOCAL(BOQ) DEFREADA(YES)\n"
             + "DEFINE QLOCAL(Q1) BOQNAME(BOQ) DEFREADA(YES)";

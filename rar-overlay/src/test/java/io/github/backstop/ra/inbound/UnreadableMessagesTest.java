@@ -30,7 +30,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** No damaged message stalls a port or costs a good one. Set backstop.seed and backstop.damaged for other runs. */
 @Tag("client")
-@Tag("slow")
+@Tag("adapter")
 class UnreadableMessagesTest {
 
     private static final Original UNKNOWN_CCSID = Original.of("MQSTR", 273, 4711, new byte[] {'a'});
@@ -90,7 +90,6 @@ class UnreadableMessagesTest {
 
     @ParameterizedTest
     @CsvSource({"ASF, 1", "NON_ASF, 2"})
-    @Tag("adapter")
     void causesAreMaskedInTheLogWhoeverMovesTheMessage(Consumers consumer, int threshold, @TempDir Path directory)
             throws Exception {
         site.queueManager().mqsc("ALTER QLOCAL(Q1) BOTHRESH(" + threshold + ")");

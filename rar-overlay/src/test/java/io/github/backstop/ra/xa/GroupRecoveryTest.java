@@ -40,7 +40,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Each branch is finished on its own member. The test is the transaction manager. */
 @Tag("client")
-@Tag("slow")
+@Tag("adapter")
 class GroupRecoveryTest {
     @KeptDir
     private Path directory;
