@@ -74,7 +74,7 @@ public final class ConsoleProbe {
         int tcpPort = Integer.parseInt(arguments[0]);
         BackstopActivationSpec spec = spec(tcpPort, "IN" + count);
         try (Journal journal = Journal.inDirectory(directory, ManagementFactory.getPlatformMBeanServer());
-                Inflow unused = Inflow.behindPort(spec, message -> { }, true)) {
+                Inflow _ = Inflow.behindPort(spec, message -> { }, true)) {
             fill(spec, count, journal);
             ConsoleProbe probe = new ConsoleProbe(tcpPort, count, journal, directory);
             new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8)).lines()

@@ -52,22 +52,22 @@ public class MeteredBean implements MessageListener {
     public void onMessage(Message message) {
         try {
             Action action = Action.valueOf(message.getStringProperty("action"));
-            if (action == Action.THROW) {
-                throw new IllegalArgumentException("poison");
-            } else if (action == Action.WORK) {
-                work(message);
-                return;
-            } else if (action == Action.KEEP_FAILING || action == Action.REFUSE) {
-                container.setRollbackOnly();
-                return;
-            } else if (action == Action.ROLL_BACK) {
-                container.setRollbackOnly();
-            } else if (action == Action.REPLY) {
-                reply();
-            } else if (action == Action.REPLY_WITH_PRODUCER || action == Action.REPLY_AND_ROW) {
-                replyWithProducer(factory(message.getStringProperty("factory")));
-            } else if (action == Action.REPLY_WITH_CACHE) {
-                replyWithProducer(caching);
+            switch (action) {
+                case THROW -> throw new IllegalArgumentException("poison");
+                case WORK -> {
+                    work(message);
+                    return;
+                }
+                case KEEP_FAILING, REFUSE -> {
+                    container.setRollbackOnly();
+                    return;
+                }
+                case ROLL_BACK -> container.setRollbackOnly();
+                case REPLY -> reply();
+                case REPLY_WITH_PRODUCER, REPLY_AND_ROW ->
+                    replyWithProducer(factory(message.getStringProperty("factory")));
+                case REPLY_WITH_CACHE -> replyWithProducer(caching);
+                case NOTHING, ROW -> { }
             }
             if (action == Action.ROW || action == Action.REPLY_AND_ROW) {
                 writeRow(message.getIntProperty("number"));
