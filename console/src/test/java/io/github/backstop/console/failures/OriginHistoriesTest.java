@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.ibm.mq.MQException;
 import com.ibm.mq.MQMessage;
+import io.github.backstop.console.text.RefusedRequestException;
 import io.github.backstop.fleet.ports.PortRefusedException;
 import io.github.backstop.fleet.queues.Action;
 import io.github.backstop.fleet.queues.PortDirectory;
@@ -246,7 +247,7 @@ class OriginHistoriesTest extends Incident {
                             .handleMessage("resend", "BACKOUT", row.id(), "olga");
                 }
                 break;
-            } catch (PortRefusedException refusal) {
+            } catch (PortRefusedException | RefusedRequestException refusal) {
                 assertThat(refusal.getMessage()).containsAnyOf("origin", "it came from", "it was sent to");
             }
         }
