@@ -59,7 +59,7 @@ class ApplyTest extends WatchedOrders {
         await().untilAsserted(() -> assertThat(console.text("/history")).containsPattern("alice.*Applied recovery"));
     }
 
-    @Tag("slow")
+    @Tag("console")
     @Test
     void anInvalidValueIsExplainedAndDoesNotEndAPause() throws Exception {
         start(FLOW);
@@ -74,7 +74,7 @@ class ApplyTest extends WatchedOrders {
         assertThat(console.tab(PORT, "events")).contains("BSTP6501W");
     }
 
-    @Tag("slow")
+    @Tag("console")
     @Test
     void valuesThatTheQueueRefusesAreNotAppliedUntilItIsAltered() throws Exception {
         queueManager.mqsc("ALTER QLOCAL(ORDERS) BOTHRESH(1)");
@@ -93,7 +93,7 @@ class ApplyTest extends WatchedOrders {
     }
 
     /** With BOTHRESH(1), a good message that was backed out only once would be moved. */
-    @Tag("slow")
+    @Tag("console")
     @ParameterizedTest
     @ValueSource(strings = {"", "engine=BACKSTOP", "nonASFTimeout=200", "maximumMessages=5"})
     void underTrafficEachMessageIsDeliveredOnce(String settings) throws Exception {
@@ -112,7 +112,7 @@ class ApplyTest extends WatchedOrders {
         assertThat(port.getDelivered()).isEqualTo(600);
     }
 
-    @Tag("slow")
+    @Tag("console")
     @Test
     void aRetryingMessageKeepsItsClock() throws Exception {
         start(FLOW);
@@ -128,7 +128,7 @@ class ApplyTest extends WatchedOrders {
         assertThat(port.getWaitingMessages().get(0).getFailedSeconds()).isGreaterThan(before.getFailedSeconds());
     }
 
-    @Tag("slow")
+    @Tag("console")
     @Test
     void aNonDurableSubscriptionIsRefusedUnlessStopped() throws Exception {
         start("queueName= destinationType=jakarta.jms.Topic destination=news");
@@ -140,7 +140,7 @@ class ApplyTest extends WatchedOrders {
         assertThat(apply()).contains("It stays stopped.");
     }
 
-    @Tag("slow")
+    @Tag("console")
     @Test
     void anotherQueueNeedsARestartOfTheApplication() throws Exception {
         start("");
@@ -149,7 +149,7 @@ class ApplyTest extends WatchedOrders {
         assertThat(console.page(PORT)).contains("restart the application").doesNotContain(BUTTON);
     }
 
-    @Tag("slow")
+    @Tag("console")
     @Test
     void aPortWithoutAnObjectNeedsADeployment() throws Exception {
         deploy("");

@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Lists, exports and jobs touch exactly the messages that were meant. The journal is on H2. */
 class MessageCorpusTest extends Incident {
     @Test
-    @Tag("slow")
+    @Tag("console")
     void aSample() throws Exception {
         operate(1, 36, 1);
     }

@@ -53,7 +53,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Every body starts with a random text, which the beans repeat in their exceptions and reasons. */
-@Tag("slow")
+@Tag("console")
 class PlantedTextTest extends Incident {
     private static final long SEED = 20_270_105;
     /** Letters only, because the pattern of a group drops each word with a digit. */

@@ -28,7 +28,7 @@ class BreakLeftoversTest {
     Path home;
 
     /** Is in no part, so that it also runs on JDK 25, where an ended thread keeps its task. */
-    @Tag("slow")
+    @Tag("adapter")
     @Test
     void backstopsConsumerLeavesNothing() throws Exception {
         nothingIsLeft(Consumers.MARKING, 10);

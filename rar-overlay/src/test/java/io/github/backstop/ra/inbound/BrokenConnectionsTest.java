@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 
 /** All connections of a busy port break, again and again: nothing is lost, and each poison message is moved once. */
 @Tag("client")
-@Tag("slow")
+@Tag("adapter")
 class BrokenConnectionsTest {
     private static final Duration PATIENCE = Duration.ofSeconds(120);
     private static final int BREAKS = 4;

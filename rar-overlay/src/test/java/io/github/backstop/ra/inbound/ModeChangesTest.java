@@ -38,7 +38,7 @@ class ModeChangesTest extends AdministeredPort {
                 : ModeChange.all().stream().filter(change -> change.toString().matches(wanted)).toList();
     }
 
-    @Tag("slow")
+    @Tag("adapter")
     @ParameterizedTest
     @CsvSource({"ORDERED, COUNTED_BY_PORT", "FLOW, COUNTED_BY_PORT", "OUTAGES_BY_PORT, COUNTED_BY_PORT",
         "ORDERED, FLOW", "ORDERED, OUTAGES_BY_CLIENT", "ORDERED, ORDERED"})
@@ -51,7 +51,7 @@ class ModeChangesTest extends AdministeredPort {
                 && change.state() == State.RETRYING && change.way() == Way.APPLY).toList();
     }
 
-    @Tag("slow")
+    @Tag("adapter")
     @ParameterizedTest
     @MethodSource("subscribersChanges")
     void aRetryingPublicationEndsAsTheNewModeSays(ModeChange change) throws Exception {

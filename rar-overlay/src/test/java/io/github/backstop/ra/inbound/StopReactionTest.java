@@ -31,7 +31,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 @Tag("client")
 @Timeout(600)
-@Tag("slow")
+@Tag("adapter")
 class StopReactionTest {
     private static final int SESSIONS = 32;
     private static final int MESSAGES = 500;

@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Ports that deliver from topics, by all kinds of subscriptions: B.5, B11, C.4, C17 to C21. */
 @Tag("client")
-@Tag("slow")
+@Tag("adapter")
 class TopicPortTest {
     private static final String TOPIC = "news/sport";
 

@@ -29,7 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Beans that keep JMS objects in fields, while the pool evicts its connections. */
 class KeptObjectsTest extends OutboundFixture {
     @Test
-    @Tag("slow")
+    @Tag("adapter")
     void aBeanSeesWhatItWouldOnIbmsFactory() {
         compare(0, 6);
     }
@@ -106,7 +106,7 @@ class KeptObjectsTest extends OutboundFixture {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "shop"})
-    @Tag("slow")
+    @Tag("adapter")
     void temporaryDestinationsDoNotFillTheChannelAndEndWithTheirConnection(String clientId) throws Exception {
         queueManager.mqsc("ALTER CHANNEL(SYSTEM.DEF.SVRCONN) CHLTYPE(SVRCONN) SHARECNV(1) MAXINST(20)");
         managed.setClientId(clientId);
