@@ -239,7 +239,7 @@ class RoundTripTest extends Incident {
         String place = row.deadLetter() ? "DEAD_LETTER" : "BACKOUT";
         try {
             jobs.resendOfPort(other.port(), place, row.id(), OPERATOR);
-        } catch (RefusedRequestException notItsOwn) {
+        } catch (PortRefusedException | RefusedRequestException notItsOwn) {
             jobs.resendOfPort("LP.RATES", place, row.id(), OPERATOR);
         }
     }
