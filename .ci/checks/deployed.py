@@ -10,8 +10,9 @@ from zipfile import ZipFile
 from tools import ROOT, report
 
 ARCHIVES = (".jar", ".rar", ".war", ".ear", ".zip")
-# The first is used through its command, and the others have only internal packages.
-WITHOUT_JAVADOC = {"backstop-migration", "backstop-fleet", "backstop-spring-boot-fleet", "backstop-spring-boot-starter"}
+# The first two are used through their commands, and the others have only internal packages.
+WITHOUT_JAVADOC = {"backstop-description", "backstop-migration",
+                   "backstop-fleet", "backstop-spring-boot-fleet", "backstop-spring-boot-starter"}
 
 
 def expected_files(bom: ElementTree.Element, version: str) -> set[str]:

@@ -33,6 +33,11 @@
     </dependency>
     <dependency>
       <groupId>io.github.backstop</groupId>
+      <artifactId>backstop-description</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>io.github.backstop</groupId>
       <artifactId>backstop-migration</artifactId>
       <version>${project.version}</version>
     </dependency>
