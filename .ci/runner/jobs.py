@@ -8,10 +8,11 @@ from scheduler import Job
 from sources import ROOT, TAGS, lookup, module_tags, test_classes, test_sources
 
 SERVERS = "src-it/servers"
+BROWSER = SERVERS + "/src/test/java/io/github/backstop/servers/browser"
 EXAMPLE = "examples/spring-boot"
 STARTER = "spring/spring-boot-starter"
 # These install their servers in Maven's lifecycle, and their classes share them.
-INSTALLING = ["src-it/arquillian", "src-it/browser", "src-it/wire"]
+INSTALLING = ["src-it/arquillian", "src-it/wire"]
 STEPS = re.findall(r"^step_([\w-]+)\(", (ROOT / ".ci/run").read_text(encoding="utf-8"), re.MULTILINE)
 GATE = ["production", "slow", "chromium", "arquillian", "billing", "demo", "acceptance", "compatibility", "lint"]
 PART_STEPS = {"spring": ["starter-boot4", "boot", "example"], "versions": ["jdk17", "clients", "clone", "other-user"],
@@ -31,18 +32,23 @@ def step(name: str, part: str = "") -> Job:
     slow = [module for module in plain_modules() if module_tags(module) & {"slow", "external"}]
     modules = {"slow": slow, "jdk17": plain_modules(), "starter-boot4": [STARTER], "boot": [STARTER, EXAMPLE],
                "example": [EXAMPLE], "arquillian": ["src-it/arquillian"], "ibm-adapter": ["src-it/arquillian"],
-               "chromium": ["src-it/browser"], "production": [SERVERS], "install-servers": [SERVERS],
+               "chromium": [BROWSER], "install-servers": [SERVERS],
                "acceptance": ["src-it/acceptance"], "restamp": ["target/ci/first"], "deploy": ["target/ci/first"]}
+    needs = {"restamp": ["reproducible"], "deploy": ["reproducible"], "production": ["install-servers"],
+             "chromium": ["install-servers"]}
     return job(name, part, [f"step_{name}", *([",".join(slow)] if name == "slow" else [])], modules.get(name, []),
-               {"restamp": ["reproducible"], "deploy": ["reproducible"]}.get(name, []))
+               needs.get(name, []))
 
 
 def of_part(part: str) -> Iterator[Job]:
     yield from (step(name, part) for name in PART_STEPS.get(part, []))
-    for name, tags in test_classes(SERVERS).items():
-        if part in tags:
-            yield job(f"{part}:{name}", part, ["test_on_server", part, name],
-                      needs=["install-servers", *(["mysql"] if "MySql" in name else [])])
+    on_servers = [name for name, tags in test_classes(SERVERS).items() if part in tags]
+    in_browser = [name for name in on_servers if (ROOT / BROWSER / f"{name}.java").exists()]
+    for name in [name for name in on_servers if name not in in_browser]:
+        yield job(f"{part}:{name}", part, ["test_on_server", part, name],
+                  needs=["install-servers", *(["mysql"] if "MySql" in name else [])])
+    if in_browser:
+        yield job(f"{part}:browser", part, ["test_in_browser", part], [BROWSER], ["install-servers"])
     for module in [module for module in INSTALLING if part in module_tags(module)]:
         yield job(f"{part}:{module}", part, ["test_installed", part, module], [module])
     for module in [module for module in plain_modules() if part in module_tags(module)]:

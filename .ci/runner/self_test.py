@@ -55,7 +55,8 @@ class Queue(unittest.TestCase):
         names = [job.name for job in ALL]
         self.assertIn("tools:WildFlyJavaxMigrationIT", names, "its tag is two classes up")
         self.assertEqual([], matching(names, "*:*Contract"))
-        self.assertEqual(module_tags(jobs.SERVERS) & set(TAGS), {job.part for job in ALL if job.name.endswith("IT")})
+        self.assertEqual(module_tags(jobs.SERVERS) & set(TAGS),
+                         {job.part for job in ALL if job.name.endswith(("IT", ":browser"))})
         for pattern, *_ in rows("jobs.txt"):
             self.assertTrue(matching(names + jobs.STEPS, pattern), pattern)
 

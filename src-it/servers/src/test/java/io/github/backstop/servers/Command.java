@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /** A program of a server, in a process of its own, with its output in a file. */
-final class Command {
+public final class Command {
 
     private static final long MINUTES = 10;
 
@@ -24,7 +24,7 @@ final class Command {
      * @param directory in which it runs, and which gets its output
      * @param name      of the file with its output, and of an optional .env file with its environment variables
      */
-    Command(Path directory, String name, Object... words) {
+    public Command(Path directory, String name, Object... words) {
         this.directory = directory;
         this.name = name;
         builder = new ProcessBuilder(List.of(words).stream().map(Object::toString).toList())
@@ -36,7 +36,7 @@ final class Command {
         builder.environment().put("JBOSS_JAVA_SIZING", "-Xms512m -Xmx512m");
     }
 
-    Command with(Map<String, String> environment) {
+    public Command with(Map<String, String> environment) {
         builder.environment().putAll(environment);
         return this;
     }
@@ -51,7 +51,7 @@ final class Command {
         return directory.resolve(name + ".log");
     }
 
-    String text() {
+    public String text() {
         try {
             return Files.readString(output());
         } catch (IOException unreadable) {
@@ -60,12 +60,12 @@ final class Command {
     }
 
     /** Leaves it running. */
-    ServerProcess start() {
+    public ServerProcess start() {
         return new ServerProcess(launch(), this);
     }
 
     /** Runs it to its end. */
-    void run() {
+    public void run() {
         try (ServerProcess running = start()) {
             Process process = running.process();
             if (!process.waitFor(MINUTES, TimeUnit.MINUTES)) {

@@ -7,13 +7,13 @@ import java.nio.file.Path;
 import java.util.Map;
 
 /** The JDK of all servers but Payara 6 and WildFly 26. Those two get the tests' own, which is 17. */
-final class CurrentJava {
+public final class CurrentJava {
     static final Path HOME = Path.of(System.getProperty("servers.jdk25"));
-    static final Map<String, String> ENVIRONMENT = Map.of("JAVA_HOME", HOME.toString());
+    public static final Map<String, String> ENVIRONMENT = Map.of("JAVA_HOME", HOME.toString());
 
     private CurrentJava() { }
 
-    static Path java() {
+    public static Path java() {
         return HOME.resolve("bin/java");
     }
 

@@ -4,9 +4,9 @@ package io.github.backstop.servers;
 import java.util.Map;
 
 /** An Open Liberty, configured by its server.xml; it opens no port by itself. */
-final class Liberty implements Server {
+public final class Liberty implements Server {
 
-    static final String SERVER = "usr/servers/shop/";
+    public static final String SERVER = "usr/servers/shop/";
 
     @Override
     public ServerProcess start(Site site) {
@@ -34,7 +34,7 @@ final class Liberty implements Server {
     }
 
     /** @param action of Liberty's script, for the server whose files are in {@link #SERVER} */
-    static Command command(Site site, String name, String action) {
+    public static Command command(Site site, String name, String action) {
         return new Command(site.directory(), name, "bash", Site.server("liberty").resolve("bin/server"), action, "shop")
                 .with(CurrentJava.ENVIRONMENT).with(Map.of("WLP_USER_DIR", site.directory().resolve("usr").toString()));
     }

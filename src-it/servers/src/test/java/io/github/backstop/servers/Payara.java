@@ -9,9 +9,10 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** A full Payara, configured by asadmin. */
-final class Payara implements Server {
+public final class Payara implements Server {
 
     /** No two of these domains share a queue manager. */
     static final String NODE_ID = "shop";
@@ -34,7 +35,7 @@ final class Payara implements Server {
     }
 
     /** Starts a new domain with nothing deployed. */
-    ServerProcess launch(Site site) {
+    public ServerProcess launch(Site site) {
         return launch(site, asadmin, copyDomains(site));
     }
 
@@ -62,28 +63,42 @@ final class Payara implements Server {
     ServerProcess launchAsItComes(Site site, Path program, Path domains) {
         offset = FreePorts.offset(ADMIN, OTHERS);
         keepToLoopback(domains.resolve("domain1/config/domain.xml"), offset);
+        return startDomain(site, program, domains);
+    }
+
+    /** Starts the domain again, after its process has ended. */
+    public ServerProcess relaunch(Site site) {
+        return startDomain(site, asadmin, site.directory().resolve("domains"));
+    }
+
+    private static ServerProcess startDomain(Site site, Path program, Path domains) {
         return new Command(site.directory(), "server", "bash", program, "start-domain", "--verbose",
                 "--domaindir", domains, "domain1").start().awaitOutput("startup time");
     }
 
     /** Runs a multimode file as it is; every command must succeed. */
-    void configure(Site site, Path commands) {
+    public void configure(Site site, Path commands) {
         assertThat(multimode(site, commands)).as("multimode goes on after an error").doesNotContain("failed.");
     }
 
     /** Returns the output. Only the last command must succeed. */
     String multimode(Site site, Path commands) {
-        Command command = new Command(site.directory(), "asadmin", "bash", asadmin, "--host", "127.0.0.1", "--port",
-                adminPort(), "multimode", "--file", commands);
+        return asadmin(site, "multimode", "--file", commands);
+    }
+
+    /** Returns the output of a command that must succeed. */
+    public String asadmin(Site site, Object... words) {
+        Stream<Object> program = Stream.of("bash", asadmin, "--host", "127.0.0.1", "--port", adminPort());
+        Command command = new Command(site.directory(), "asadmin", Stream.concat(program, Stream.of(words)).toArray());
         command.run();
         return command.text();
     }
 
-    int adminPort() {
+    public int adminPort() {
         return ADMIN + offset;
     }
 
-    int httpPort() {
+    public int httpPort() {
         return HTTP + offset;
     }
 

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** A server that runs, with all processes that it has started. None of them outlives the tests. */
-final class ServerProcess implements AutoCloseable {
+public final class ServerProcess implements AutoCloseable {
 
     static final Duration LONGEST_START = Duration.ofMinutes(10);
 
@@ -28,7 +28,7 @@ final class ServerProcess implements AutoCloseable {
     }
 
     /** Waits until its output contains the text. */
-    ServerProcess awaitOutput(String text) {
+    public ServerProcess awaitOutput(String text) {
         await().atMost(LONGEST_START).untilAsserted(() -> {
             boolean ended = !process.isAlive();
             String output = command.text();
@@ -51,7 +51,7 @@ final class ServerProcess implements AutoCloseable {
     }
 
     /** What it has written so far. */
-    String output() {
+    public String output() {
         return command.text();
     }
 
@@ -80,8 +80,9 @@ final class ServerProcess implements AutoCloseable {
     }
 
     /** As {@code kill -9} to all of it. */
-    void kill() {
+    public void kill() {
         tree().toList().forEach(ProcessHandle::destroyForcibly);
+        process.onExit().join();
     }
 
     boolean hasEnded() {

@@ -19,13 +19,18 @@ import java.util.stream.Stream;
  * @param mqPort    of the queue manager, on the loopback address; the guide's files say 1414
  * @param providers others than IBM MQ; their brokers run
  */
-record Site(Path directory, int mqPort, List<Provider> providers, Edition edition) {
+public record Site(Path directory, int mqPort, List<Provider> providers, Edition edition) {
 
-    private static final Path TARGET = Path.of(System.getProperty("servers.target"));
+    public static final Path TARGET = Path.of(System.getProperty("servers.target"));
     private static final String PORT_OF_THE_GUIDE = "1414";
 
     Site(Path directory, int mqPort, List<Provider> providers) {
         this(directory, mqPort, providers, Edition.JAKARTA);
+    }
+
+    /** A directory that has no archives yet. */
+    public static Site in(Path directory, int mqPort) {
+        return new Site(directory, mqPort, List.of());
     }
 
     /** Changes the edition of a site that has just been prepared. */
@@ -66,7 +71,7 @@ record Site(Path directory, int mqPort, List<Provider> providers, Edition editio
     }
 
     /** An installed server. */
-    static Path server(String name) {
+    public static Path server(String name) {
         return Path.of(System.getProperty("servers.directory"), name).toAbsolutePath();
     }
 

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** A WildFly, configured by its command line interface. */
-final class WildFly implements Server {
+public final class WildFly implements Server {
 
     private static final int HTTP = 8080;
     private static final int MANAGEMENT = 9990;
@@ -30,7 +30,7 @@ final class WildFly implements Server {
     }
 
     /** With what an earlier one has left in the directory, its transaction log too. @param options -Dname=value */
-    ServerProcess launch(Site site, String... options) {
+    public ServerProcess launch(Site site, String... options) {
         String nodeId = "-Djboss.tx.node.id=" + Integer.toHexString(site.directory().hashCode());
         return launchAsItComes(site, Stream.concat(Stream.of(nodeId), Stream.of(options)).toArray(String[]::new));
     }
@@ -66,12 +66,12 @@ final class WildFly implements Server {
     }
 
     /** TCP, on the loopback address. */
-    int httpPort() {
+    public int httpPort() {
         return HTTP + offset;
     }
 
     /** A user of the realm for applications. */
-    void addUser(Site site, String name, String password, String group) {
+    public void addUser(Site site, String name, String password, String group) {
         Path configuration = site.directory().resolve("standalone/configuration");
         command(site, "add-user", "bash", home(site).resolve("bin/add-user.sh"), "-a", "-s", "-sc",
                 configuration, "-dc", configuration, "-u", name, "-p", password, "-g", group).run();
@@ -85,7 +85,7 @@ final class WildFly implements Server {
                 home(site).resolve("bin/jboss-cli.sh")).run();
     }
 
-    void configure(Site site, Path commands) {
+    public void configure(Site site, Path commands) {
         command(site, "cli", "bash", home(site).resolve("bin/jboss-cli.sh"), "--connect",
                 "--controller=127.0.0.1:" + (MANAGEMENT + offset), "--timeout=" + CONNECT_MILLIS,
                 "--file=" + commands).run();
