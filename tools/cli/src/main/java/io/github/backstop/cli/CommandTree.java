@@ -40,7 +40,8 @@ public final class CommandTree {
         spec.usageMessage().description("Listener ports and poison-message handling for Jakarta EE and IBM MQ.")
                 .synopsisSubcommandLabel("COMMAND").exitCodeListHeading("%nExit codes:%n")
                 .exitCodeList(CommandLine.Model.UsageMessageSpec.keyValuesMap("0:Done", "1:Refused or failed",
-                        "2:Invalid command line", "3:Not authenticated", "4:Console or queue manager not reachable"))
+                        "2:Invalid command line", "3:Not authenticated, or the queue manager refuses an authority",
+                        "4:Console or queue manager not reachable"))
                 .footer("%nRun 'backstop COMMAND --help' for the options of a command.");
         spec.usageMessage().commandListHeading("").sectionMap()
                 .put(CommandLine.Model.UsageMessageSpec.SECTION_KEY_COMMAND_LIST, CommandGroup::commandList);

@@ -67,12 +67,16 @@ public final class PortFindings {
                 Stream.of(Kind.values()).filter(Kind::isMendedByProfile)).anyMatch(one -> one.name().equals(rule));
     }
 
-    private static Finding finding(String subject, Warning warning, Situation situation) {
-        Severity severity = switch (warning.kind()) {
+    static Severity severity(Kind kind) {
+        return switch (kind) {
             case NO_TRANSACTION, BACKOUT_QUEUE_IS_INPUT -> Severity.ERROR;
             case SEVERAL_SESSIONS -> Severity.NOTE;
             default -> Severity.WARNING;
         };
+    }
+
+    private static Finding finding(String subject, Warning warning, Situation situation) {
+        Severity severity = severity(warning.kind());
         boolean hasProfile = warning.kind().isMendedByProfile() && !situation.settings().leftOut().isEmpty();
         // The alternatives lead to further warnings.
         return new Finding(severity, warning.kind().name(), subject, warning.kind().problem(), warning.text(),

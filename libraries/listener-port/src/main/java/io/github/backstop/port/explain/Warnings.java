@@ -156,11 +156,13 @@ final class Warnings {
     }
 
     private void deliveries() {
-        boolean flowChosen = situation.mode().isFlow() && !holds(Risk.STOPS_BEFORE_RETRY_FOR)
+        boolean failuresNeverStop = situation.mode().isTimed() && !holds(Risk.STOPS_BEFORE_RETRY_FOR);
+        boolean flowChosen = situation.mode().isFlow() && failuresNeverStop
                 && settings.source(PortProperties.KEEP_ORDER) != SettingSource.DEFAULT;
         if (settings.maximumSessions() > 1 && !flowChosen) {
-            add(Kind.SEVERAL_SESSIONS, "with " + settings.maximumSessions() + " sessions order is not kept, and other "
-                    + "deliveries are in flight when the port stops, so a message may fail more often than predicted",
+            String overshoot = failuresNeverStop ? "" : ", and other deliveries are in flight when the port stops, so "
+                    + "a message may fail more often than predicted";
+            add(Kind.SEVERAL_SESSIONS, "with " + settings.maximumSessions() + " sessions order is not kept" + overshoot,
                     "set maximumSessions=1 if that matters");
         }
         int mark = situation.get(SituationProperties.MARKINT);

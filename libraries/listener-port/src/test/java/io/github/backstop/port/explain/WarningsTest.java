@@ -41,6 +41,15 @@ class WarningsTest {
         assertThat(explain("").warnings()).as("C12").isEmpty();
     }
 
+    @Test
+    void severalSessionsAreWarnedOfAStopOnlyIfFailuresCanStopThePort() {
+        String retrying = "profile=production BOTHRESH=0 maximumRetries=-1 maxSequentialDeliveryFailures=-1 ";
+
+        assertThat(explain("maximumSessions=10").warnings()).singleElement().asString().contains("the port stops");
+        assertThat(explain(retrying + "maximumSessions=10").warnings()).singleElement().asString()
+                .contains("SEVERAL_SESSIONS").doesNotContain("the port stops");
+    }
+
     @ParameterizedTest(name = "{0}: {1}")
     @CsvSource({
         "BOTHRESH=0, THRESHOLD_ZERO",
