@@ -7,10 +7,10 @@ import javax.naming.Reference;
 
 /**
  * A whole listener port as one administered object with a short form. A bean names it in
- * {@code listenerPortJndi}. Unlike {@link ListenerPortSettings}, it takes a queue's name, and holds the rarer settings
- * in {@code otherProperties}.
+ * {@code listenerPortJndi}. It takes the same properties as {@link ListenerPortSettings}, but Payara's admin console
+ * shows rows only for the common ones. Type the others into {@code otherProperties} there.
  *
- * <p>It must not extend that class, because Payara's form has a row for every setter. It is {@link Referenceable}
+ * <p>It must not extend that class, because Payara's form has a row for every plain setter. It is {@link Referenceable}
  * because WildFly hides any other administered object behind a proxy.
  */
 public class BackstopListenerPort extends PortFormBean implements Referenceable {

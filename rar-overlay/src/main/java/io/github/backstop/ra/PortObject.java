@@ -39,7 +39,11 @@ final class PortObject {
     /** @throws InvalidPropertyException if there is no such object */
     Map<String, String> values() {
         try {
-            return AdministeredObjects.settings(jndi).given();
+            Map<String, String> values = AdministeredObjects.settings(jndi).given();
+            if (WildFlyPortObjects.isHost()) {
+                WildFlyPortObjects.requireKnownNames(values);
+            }
+            return values;
         } catch (InvalidPropertyException e) {
             if (atActivation.isEmpty() || !e.allowed().contains(WITHHELD)) {
                 throw e;

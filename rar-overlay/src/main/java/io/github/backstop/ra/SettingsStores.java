@@ -7,6 +7,7 @@ import io.github.backstop.ra.check.DroppedProperties;
 import io.github.backstop.ra.config.ActivationConfig;
 import io.github.backstop.runtime.SettingsStore;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /** Knows for each server what puts a changed setting of a port in force. */
@@ -21,13 +22,14 @@ final class SettingsStores {
         if (config.isHosted()) {
             return SettingsStore.APPLICATION;
         } else if (object.isBlank()) {
-            return new SettingsStore(Optional.empty(), false, server == Product.LIBERTY
+            return new SettingsStore(Optional.empty(), () -> false, server == Product.LIBERTY
                     ? "Liberty applies a change of the jmsActivationSpec in server.xml by itself. After a change of "
                             + "the bean's annotations, deploy the application again."
                     : "Change the bean's activation properties, then deploy the application again.");
         }
-        return new SettingsStore(Optional.of(saved), server == Product.PAYARA, "Change " + object + switch (server) {
-            case WILDFLY -> " in WildFly's configuration, then reload the server. Until then the change is not shown.";
+        BooleanSupplier showsChanges = () -> server == Product.PAYARA || WildFlyPortObjects.showsChangesOf(object);
+        return new SettingsStore(Optional.of(saved), showsChanges, "Change " + object + switch (server) {
+            case WILDFLY -> " in WildFly's configuration, then apply it. If the change is not shown, reload.";
             case LIBERTY -> " in server.xml. Liberty applies that by itself, and restarts the application.";
             default -> " in the server's configuration, then apply it.";
         }, () -> server == Product.PAYARA ? DroppedProperties.ofObject(object) : "");

@@ -4,8 +4,12 @@ package io.github.backstop.ra;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.github.backstop.ra.config.AdapterProperties;
 import io.github.backstop.ra.server.AdapterLog;
 import io.github.backstop.ra.server.TestNaming;
+import java.beans.IntrospectionException;
+import java.beans.Introspector;
+import java.beans.PropertyDescriptor;
 import java.util.Map;
 import javax.naming.NameNotFoundException;
 import javax.naming.NamingException;
@@ -55,6 +59,18 @@ class PortObjectTest {
         assertThat(port.values()).containsEntry("maximumRetries", "4");
         naming.bind(NAME, new NameNotFoundException(NAME));
         assertThatThrownBy(port::values).hasMessageContaining("the lookup failed");
+    }
+
+    @Test
+    void libertysIntrospectionFindsEveryPropertyOfTheShortForm() throws IntrospectionException {
+        Introspector.flushFromCaches(BackstopListenerPort.class);
+        try {
+            assertThat(Introspector.getBeanInfo(BackstopListenerPort.class).getPropertyDescriptors())
+                    .filteredOn(property -> property.getWriteMethod() != null).extracting(PropertyDescriptor::getName)
+                    .containsAll(AdapterProperties.PORT_OBJECT.names());
+        } finally {
+            Introspector.flushFromCaches(BackstopListenerPort.class);
+        }
     }
 
     @ParameterizedTest

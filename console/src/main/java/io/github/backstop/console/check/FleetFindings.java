@@ -49,7 +49,7 @@ final class FleetFindings {
                 .collect(Collectors.joining("; "));
         return differences.isEmpty() ? Optional.empty() : Optional.of(Rule.SETTINGS_DIFFER.of("port " + port,
                 "what becomes of a failing message depends on the server that gets it: " + differences,
-                "give all servers the same settings, then apply them to the port; on WildFly, reload each"));
+                "give all servers the same settings, then apply them to the port"));
     }
 
     /** @param part such as Backstop */

@@ -119,7 +119,7 @@ public final class SettingsChange {
         } else if (queueAltered || decision.filter(next -> next.revises(mode.settings())).isPresent()) {
             return apply(new Change("the queue's present attributes", ifRefused));
         }
-        return settings.store.showsChanges() ? answer(true, "There is no saved change to apply.")
+        return settings.store.showsChanges().getAsBoolean() ? answer(true, "There is no saved change to apply.")
                 : answer(false, "Nothing was changed. " + saved.howToChange());
     }
 

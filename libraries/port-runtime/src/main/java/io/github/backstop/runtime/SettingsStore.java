@@ -6,6 +6,7 @@ import io.github.backstop.port.config.PortSettings;
 import io.github.backstop.port.management.SavedSettings;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
@@ -16,14 +17,14 @@ import java.util.function.Supplier;
  * @param howToChange  as in {@link SavedSettings}
  * @param dropped      as in {@link SavedSettings}
  */
-public record SettingsStore(Optional<Supplier<PortSettings>> reader, boolean showsChanges, String howToChange,
+public record SettingsStore(Optional<Supplier<PortSettings>> reader, BooleanSupplier showsChanges, String howToChange,
         Supplier<String> dropped) {
 
     /** For a port that a program runs by itself. */
-    public static final SettingsStore APPLICATION = new SettingsStore(Optional.empty(), false,
+    public static final SettingsStore APPLICATION = new SettingsStore(Optional.empty(), () -> false,
             "Change the settings in the application's configuration, then restart the application.");
 
-    public SettingsStore(Optional<Supplier<PortSettings>> reader, boolean showsChanges, String howToChange) {
+    public SettingsStore(Optional<Supplier<PortSettings>> reader, BooleanSupplier showsChanges, String howToChange) {
         this(reader, showsChanges, howToChange, () -> "");
     }
 

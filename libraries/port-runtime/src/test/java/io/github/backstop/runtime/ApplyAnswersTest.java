@@ -56,7 +56,7 @@ class ApplyAnswersTest {
     void theAnswerNamesTheValuesThatThePortRunsWith(Cell cell) {
         PortFixture fixture = new PortFixture(builder -> builder.settings(this::saved)
                 .kind(new PortKind(cell.source(), false, false, false))
-                .store(new SettingsStore(Optional.of(this::saved), true, ""))).open();
+                .store(new SettingsStore(Optional.of(this::saved), () -> true, ""))).open();
         retryFor = NEW;
         prepare(fixture, cell.next());
         if (cell.waiting() == Wait.TIMEOUT && cell.next() == Next.NO_CONNECTION) {

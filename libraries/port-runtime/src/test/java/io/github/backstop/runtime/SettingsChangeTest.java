@@ -45,7 +45,7 @@ class SettingsChangeTest {
     private PortFixture fixture(PortKind.Source source) {
         return new PortFixture(builder -> builder.settings(this::read)
                 .kind(new PortKind(source, false, false, false))
-                .store(new SettingsStore(Optional.of(this::read), true, "Edit it.")));
+                .store(new SettingsStore(Optional.of(this::read), () -> true, "Edit it.")));
     }
 
     private PortSettings read() {

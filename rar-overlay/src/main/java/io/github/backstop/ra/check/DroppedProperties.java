@@ -9,12 +9,10 @@ import io.github.backstop.platform.PayaraConnectors.Resource;
 import io.github.backstop.port.check.Finding;
 import io.github.backstop.port.check.Rule;
 import io.github.backstop.port.check.ServerFindings;
-import io.github.backstop.port.config.PortProperties;
 import java.beans.Introspector;
 import java.lang.reflect.Method;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -122,10 +120,7 @@ public final class DroppedProperties {
     }
 
     private static String remedy(String name, List<String> known) {
-        Optional<String> other = Spelling.closest(name, PortProperties.TABLE.names())
-                .filter(meant -> known.contains("otherProperties") && !known.contains(meant));
-        return other.map(meant -> "remove it, and put " + meant + "=<value> into otherProperties")
-                .or(() -> Spelling.closest(name, known).map(meant -> "rename it to " + meant))
+        return Spelling.closest(name, known).map(meant -> "rename it to " + meant)
                 .orElse("remove it; docs/reference/properties.md says where each property is set");
     }
 }

@@ -35,7 +35,8 @@ public final class AccessorSources {
         sources.write("IbmActivationBean", "DelegatingBean", ibm);
         sources.write("ActivationBean", "IbmActivationBean", activation.without(ibm));
         sources.write("PortSettingsBean", "PropertyBean", AdapterProperties.PORT_OBJECT);
-        sources.write("PortFormBean", "PropertyBean", PortFormProperties.TABLE);
+        sources.write("PortFormBean", "PropertyBean", PortFormProperties.TABLE,
+                AdapterProperties.PORT_OBJECT.without(PortFormProperties.TABLE));
         sources.write("QueueBean", "DestinationBean", DestinationProperties.QUEUE);
         sources.write("TopicBean", "DestinationBean", DestinationProperties.TOPIC);
     }
@@ -50,7 +51,12 @@ public final class AccessorSources {
     }
 
     private void write(String type, String parent, PropertyTable table) throws IOException {
+        write(type, parent, table, PropertyTable.of());
+    }
+
+    private void write(String type, String parent, PropertyTable table, PropertyTable withoutRows) throws IOException {
         StringBuilder methods = new StringBuilder();
+        withoutRows.names().forEach(name -> methods.append(setterWithoutRow(type, name)));
         table.names().forEach(name -> methods.append(accessors(name, name, "write")));
         aliases(table).forEach((alias, name) -> methods.append(accessors(alias, name, "writeAlias")));
         String source = """
@@ -71,6 +77,21 @@ public final class AccessorSources {
         }
     }
 
+    /** Payara's form has a row for each setter that returns nothing, but servers call any other setter too. */
+    private static String setterWithoutRow(String type, String name) {
+        return """
+
+                    public %1$s set%2$s(String value) {
+                        write("%3$s", value);
+                        return this;
+                    }
+                """.formatted(type, capitalized(name), name);
+    }
+
+    private static String capitalized(String name) {
+        return Character.toUpperCase(name.charAt(0)) + name.substring(1);
+    }
+
     private static String accessors(String spelling, String name, String writer) {
         return """
 
@@ -81,6 +102,6 @@ public final class AccessorSources {
                     public void set%1$s(String value) {
                         %3$s("%2$s", value);
                     }
-                """.formatted(Character.toUpperCase(spelling.charAt(0)) + spelling.substring(1), name, writer);
+                """.formatted(capitalized(spelling), name, writer);
     }
 }

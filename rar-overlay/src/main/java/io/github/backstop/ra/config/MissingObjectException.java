@@ -8,7 +8,7 @@ import io.github.backstop.platform.Product;
 import io.github.backstop.port.status.Reason;
 
 /** Nothing is bound to a JNDI name. The name is usually right, so this does not call it invalid. */
-final class MissingObjectException extends InvalidPropertyException {
+public final class MissingObjectException extends InvalidPropertyException {
     private static final long serialVersionUID = 1L;
 
     private final transient Sentence expected;
@@ -43,7 +43,7 @@ final class MissingObjectException extends InvalidPropertyException {
         return switch (server) {
             case PAYARA -> "does not exist or is disabled; create it, or open it in the admin console, tick Enabled "
                     + "and save";
-            case WILDFLY -> "does not exist; add it to the adapter's admin-objects, and reload";
+            case WILDFLY -> "does not exist; add it to the adapter's admin-objects";
             default -> "does not exist; add an adminObject with that jndiName to server.xml";
         };
     }

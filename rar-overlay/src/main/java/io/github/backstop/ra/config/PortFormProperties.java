@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.config;
 
+import static io.github.backstop.ra.config.AdapterProperties.OTHER_PROPERTIES;
+import static io.github.backstop.ra.config.AdapterProperties.PORT_QUEUE_NAME;
+
 import io.github.backstop.common.property.InvalidPropertyException;
-import io.github.backstop.common.property.PropertyDefinition;
 import io.github.backstop.common.property.PropertyTable;
 import io.github.backstop.common.property.Spelling;
 import io.github.backstop.port.config.PortProperties;
@@ -11,15 +13,6 @@ import java.util.Map;
 
 /** The rows of {@code BackstopListenerPort}: WebSphere's eight fields, and what the guide names. */
 final class PortFormProperties {
-    static final PropertyDefinition<String> QUEUE_NAME = PropertyDefinition
-            .of(AdapterProperties.QUEUE_NAME.name(), String.class, "", "Name of the queue to consume from.")
-            .withInteraction("Overrides the bean's destination. Refused with destinationLookup.");
-
-    static final PropertyDefinition<String> OTHER_PROPERTIES = PropertyDefinition
-            .of("otherProperties", String.class, "", "Any listener port properties that have no row of their own, as "
-                    + "in recoveryInterval=5; failureDetails=true.")
-            .withAllowed(PropertyPairs.ALLOWED);
-
     /** What is read when a bean is activated. */
     static final PropertyTable BINDING = AdapterProperties.PORT_BINDING
             .and(PropertyTable.of(AdapterProperties.QUEUE_NAME));
@@ -28,7 +21,7 @@ final class PortFormProperties {
     private static final PropertyTable ALSO_IN_OTHERS = PropertyTable.of(PortProperties.RETRY_FOR,
             PortProperties.POISON_EXCEPTIONS, PortProperties.OUTAGE_EXCEPTIONS);
 
-    static final PropertyTable TABLE = AdapterProperties.PORT_BINDING.and(PropertyTable.of(QUEUE_NAME,
+    static final PropertyTable TABLE = AdapterProperties.PORT_BINDING.and(PropertyTable.of(PORT_QUEUE_NAME,
             PortProperties.DESCRIPTION, PortProperties.INITIAL_STATE, PortProperties.MAXIMUM_SESSIONS,
             PortProperties.MAXIMUM_RETRIES, PortProperties.MAXIMUM_MESSAGES, PortProperties.PROFILE,
             PortProperties.KEEP_ORDER)).and(ALSO_IN_OTHERS).and(PropertyTable.of(OTHER_PROPERTIES));

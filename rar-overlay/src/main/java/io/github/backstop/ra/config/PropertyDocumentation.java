@@ -93,16 +93,16 @@ public final class PropertyDocumentation {
     }
 
     private static String portObject() {
-        PropertyTable own = PropertyTable.of(PortFormProperties.QUEUE_NAME, PortFormProperties.OTHER_PROPERTIES);
+        PropertyTable own = PropertyTable.of(AdapterProperties.PORT_QUEUE_NAME, AdapterProperties.OTHER_PROPERTIES);
         return """
 
                 ## The port's object
 
                 A bean names [this object](existing-applications.md#define-the-port-outside-the-application)
-                in `listenerPortJndi`. A `ListenerPortSettings` has every listener port property,
-                `connectionFactoryLookup` and `destinationLookup`. The shorter `BackstopListenerPort` has
-                `%s`,
-                and these two:
+                in `listenerPortJndi`. `ListenerPortSettings` and `BackstopListenerPort` both take every listener port
+                property, `connectionFactoryLookup`, `destinationLookup` and the two below.
+                In Payara's admin console, `BackstopListenerPort` has a short form, with rows for only those two and
+                `%s`.
 
                 """.formatted(String.join("`, `", PortFormProperties.TABLE.without(own).names()))
                 + table(own.definitions());

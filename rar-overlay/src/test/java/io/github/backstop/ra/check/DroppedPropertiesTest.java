@@ -25,9 +25,9 @@ class DroppedPropertiesTest {
     @ParameterizedTest
     @CsvSource(textBlock = """
             OBJECT,  BackstopListenerPort, maxRetries,     rename it to maximumRetries
-            OBJECT,  BackstopListenerPort, halfOpenAfter,  put halfOpenAfter=<value> into otherProperties
+            OBJECT,  BackstopListenerPort, halfOpenAftr,   rename it to halfOpenAfter
             OBJECT,  ListenerPortSettings, retryFr,        rename it to retryFor
-            OBJECT,  ListenerPortSettings, queueName,      remove it;
+            OBJECT,  ListenerPortSettings, hostName,       remove it;
             OBJECT,  BackstopQueue,        targetClint,    rename it to targetClient
             ADAPTER, ,                     maximumRetries, remove it;
             POOL,    ,                     sslCypherSuite, rename it to sslCipherSuite
@@ -41,6 +41,8 @@ class DroppedPropertiesTest {
     @ParameterizedTest
     @CsvSource(textBlock = """
             OBJECT,  backstop, BackstopListenerPort, MAXIMUMRETRIES
+            OBJECT,  backstop, BackstopListenerPort, halfOpenAfter
+            OBJECT,  backstop, ListenerPortSettings, queueName
             OBJECT,  backstop, BackstopQueue,        Name
             OBJECT,  artemis,  ,                     address
             ADAPTER, artemis,  ,                     connectorClassName

@@ -28,6 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.w3c.dom.Document;
 import org.w3c.dom.Element;
 import org.w3c.dom.Node;
@@ -81,6 +82,20 @@ class DescriptorTest {
     void theDescriptorDeclaresThePropertiesOfTheTableInItsOrder(Class<?> bean, String element, PropertyTable table)
             throws Exception {
         assertThat(declared(element, bean)).containsExactlyElementsOf(names(table));
+    }
+
+    /** Payara and WildFly look for the setter by its name. */
+    @ParameterizedTest
+    @ValueSource(classes = {ListenerPortSettings.class, BackstopListenerPort.class})
+    void bothClassesOfAPortsObjectTakeTheSameProperties(Class<?> type) throws Exception {
+        PropertyBean object = (PropertyBean) type.getConstructor().newInstance();
+        for (String name : AdapterProperties.PORT_OBJECT.names()) {
+            type.getMethod("set" + Character.toUpperCase(name.charAt(0)) + name.substring(1), String.class)
+                    .invoke(object, "1");
+        }
+
+        assertThat(object.given()).containsOnlyKeys(AdapterProperties.PORT_OBJECT.names())
+                .containsKeys("queueName", "otherProperties", "halfOpenAfter");
     }
 
     @Test

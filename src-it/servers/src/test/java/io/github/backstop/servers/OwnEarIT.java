@@ -43,7 +43,7 @@ class OwnEarIT {
         try (ServerProcess server = payara.launch(site)) {
             payara.configure(unpacked, site.write(Distribution.read(unpacked, "setup/install.asadmin") + """
                     create-admin-object --raname backstop --restype io.github.backstop.ra.BackstopListenerPort \
-                    --property 'queueName=ORDERS:maximumRetries=3:otherProperties=retryCounting\\=RETRIES' lp/orders
+                    --property 'queueName=ORDERS:maximumRetries=3:retryCounting=RETRIES' lp/orders
                     deploy deploy/billing.ear
                     deploy bindings.ear
                     """, "commands"));
@@ -96,7 +96,7 @@ class OwnEarIT {
                   <jmsConnectionFactory jndiName="jms/backstop"><properties.backstop/></jmsConnectionFactory>
                   <adminObject jndiName="lp/orders">
                     <properties.backstop.BackstopListenerPort queueName="ORDERS" maximumRetries="3"
-                        otherProperties="retryCounting=RETRIES"/>
+                        retryCounting="RETRIES"/>
                   </adminObject>
                   %3$s
                   <application type="ear" location="%1$s/deploy/billing.ear"/>

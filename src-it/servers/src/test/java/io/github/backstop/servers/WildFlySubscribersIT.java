@@ -46,7 +46,7 @@ class WildFlySubscribersIT extends SubscribersContract {
         assertAPausedServerResumesAsAdvised(() -> run(":suspend\n"), () -> run(":resume\n"));
     }
 
-    /** WildFly shows a saved value only after a reload, so Apply gets an altered queue. */
+    /** The bean has no port object, so Apply gets an altered queue. */
     @Test
     void aSlowSubscriberOutlastsApplyAndRestart() throws Exception {
         try (SlowSubscriber subscriber = new SlowSubscriber(site, wildFly.httpPort())) {

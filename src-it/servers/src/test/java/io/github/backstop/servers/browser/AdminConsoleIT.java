@@ -131,16 +131,16 @@ class AdminConsoleIT {
         awaitPort(PORT);
         assertThat(backstop(1, "check")).doesNotContain("CRASH_RECOVERY_OFF", "NO_RECOVERY_POOL", "PROPERTY_DROPPED");
 
-        server.asadmin("set", "resources.admin-object-resource.lp/orders.property.halfOpenAfter=60",
+        server.asadmin("set", "resources.admin-object-resource.lp/orders.property.halfOpenAftr=60",
                 "resources.connector-connection-pool.backstopPool.property.chanel=APP");
 
         assertThat(backstop(1, "check")).contains("PROPERTY_DROPPED, administered object lp/orders",
-                "put halfOpenAfter=<value> into otherProperties", "connection pool backstopPool",
+                "rename it to halfOpenAfter", "connection pool backstopPool",
                 "rename it to channel");
-        assertThat(backstop("apply", PORT)).contains("no property halfOpenAfter");
+        assertThat(backstop("apply", PORT)).contains("no property halfOpenAftr");
         installation.logIn(Installation.OPERATOR, PORT_PAGE);
-        browser.awaitText("#dropped", "put halfOpenAfter=<value> into otherProperties");
-        server.asadmin("set", "resources.admin-object-resource.lp/orders.property.halfOpenAfter=");
+        browser.awaitText("#dropped", "rename it to halfOpenAfter");
+        server.asadmin("set", "resources.admin-object-resource.lp/orders.property.halfOpenAftr=");
     }
 
     @Test
