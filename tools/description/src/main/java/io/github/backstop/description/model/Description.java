@@ -27,7 +27,7 @@ public record Description(Server server, Map<String, String> adapter, Map<String
     /** The properties that say where a queue manager is, in the order in which they are written. */
     public static final List<String> ADDRESS = List.of("ccdtURL", "connectionNameList", "hostName", "port", "channel",
             "queueManager");
-    private static final Set<String> FILES = Set.of("sslKeyStore", "sslTrustStore", "passwordFile");
+    private static final Set<String> FILES = Set.of("sslKeyStore", "sslTrustStore", "passwordFile", "tokenFile");
 
     public Description {
         adapter = Ordered.copy(adapter);
