@@ -102,7 +102,7 @@ public record Packager(Path home, String version, Instant time) {
     private static int mode(String name) {
         return switch (name) {
             case "bin/backstop" -> EXECUTABLE;
-            case "setup/production/settings.sh" -> OWNER_ONLY;
+            case "setup/production/settings.sh", "setup/example/secrets.env" -> OWNER_ONLY;
             default -> READABLE;
         };
     }
