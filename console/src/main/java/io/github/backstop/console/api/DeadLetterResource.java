@@ -7,7 +7,6 @@ import io.github.backstop.console.api.http.ProgressHeaders;
 import io.github.backstop.console.api.http.ValueRule;
 import io.github.backstop.console.api.model.DeadLetter;
 import io.github.backstop.console.api.model.Message;
-import io.github.backstop.console.api.model.OpenRecords;
 import io.github.backstop.console.api.model.RedriveStatus;
 import io.github.backstop.console.deadletters.DeadLetters;
 import io.github.backstop.console.deadletters.RedriveWish;
@@ -67,7 +66,7 @@ public class DeadLetterResource {
     public Response listDeadLetters(@PathParam("port") String port,
             @QueryParam("filter") @DefaultValue("") String filter,
             @QueryParam("most") @Accepts(ValueRule.PAGE_SIZE) @DefaultValue("50") Integer most) {
-        List<DeadLetter> found = OpenRecords.list(DeadLetter.class, letters.list(port, filter.strip(), most));
+        List<DeadLetter> found = letters.list(port, filter.strip(), most).stream().map(DeadLetter::of).toList();
         return Response.ok(new DeadLetterList(found))
                 .header(ProgressHeaders.NOTICE, found.size() < most ? null : ListNotice.uncounted(most)).build();
     }
@@ -117,7 +116,7 @@ public class DeadLetterResource {
     @Path(ConsoleApi.PORT + "/redrive")
     @Operation(summary = "Get the progress of the current or last redrive.")
     public RedriveStatus getRedrive(@PathParam("port") String port) {
-        return OpenRecords.read(RedriveStatus.class, letters.progress(port));
+        return RedriveStatus.of(letters.progress(port));
     }
 
     @POST

@@ -31,7 +31,7 @@ public class OutageResource {
     @Operation(summary = "Make a paused port try at once. Does not wait for the result; 409 if it is not paused.")
     public Message tryPortNow(@PathParam("port") String port) {
         return new PortAudit(request, port, "try now").run(operator -> {
-            ports.tryNow(port, operator);
+            ports.port(port).tryNow(operator);
             return port + " is trying now, and resumes if the outage is over";
         });
     }
@@ -41,7 +41,7 @@ public class OutageResource {
     @Operation(summary = "Resume a paused port, and count failures against their messages; 409 if it is not paused.")
     public Message dismissOutage(@PathParam("port") String port) {
         return new PortAudit(request, port, "dismiss the outage").run(operator -> {
-            ports.dismissOutage(port, operator);
+            ports.port(port).dismissOutage(operator);
             return port + " resumes; failures count against their messages until one succeeds";
         });
     }

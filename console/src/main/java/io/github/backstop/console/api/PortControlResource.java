@@ -266,10 +266,10 @@ public class PortControlResource {
     private String onCluster(PortCommand verb, String port, String operator) {
         if (verb == PortCommand.START) {
             PortView before = ports.view(port);
-            ports.startEverywhere(port, operator);
+            ports.port(port).startEverywhere(operator);
             PortCommand.awaitFirstDelivery(ports, before);
         } else {
-            ports.stopEverywhere(port, operator);
+            ports.port(port).stopEverywhere(operator);
         }
         fleet.recentPorts().changed(port);
         return port + " is now " + CommandEffect.of(ports.view(port)).text();

@@ -7,7 +7,6 @@ import io.github.backstop.console.api.http.ProgressHeaders;
 import io.github.backstop.console.api.http.ValueRule;
 import io.github.backstop.console.api.model.LastFailure;
 import io.github.backstop.console.api.model.Message;
-import io.github.backstop.console.api.model.OpenRecords;
 import io.github.backstop.console.api.model.PortMessage;
 import io.github.backstop.console.api.model.QueuedMessage;
 import io.github.backstop.console.failures.BulkJobs;
@@ -24,6 +23,7 @@ import io.github.backstop.fleet.member.Fleet;
 import io.github.backstop.fleet.ports.MemberView;
 import io.github.backstop.fleet.ports.Ports;
 import io.github.backstop.port.failure.IdSearch;
+import io.github.backstop.port.management.OpenMessageContent;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.servlet.http.HttpServletRequest;
@@ -40,7 +40,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.Optional;
-import javax.management.openmbean.CompositeData;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
@@ -78,7 +77,8 @@ public class PortMessageResource {
     public Response listMessages(@PathParam("port") String port,
             @QueryParam("place") @Accepts(ValueRule.ANY) @DefaultValue("") String place,
             @QueryParam("most") @Accepts(ValueRule.PAGE_SIZE) @DefaultValue("50") Integer most) {
-        List<QueuedMessage> messages = OpenRecords.list(QueuedMessage.class, ports.messages(port, place, most));
+        List<QueuedMessage> messages = ports.port(port).browseMessages(place, most).stream().map(QueuedMessage::of)
+                .toList();
         Response.ResponseBuilder list = Response.ok(new MessageList(messages)).header(ProgressHeaders.NOTICE,
                 messages.size() < most ? null : ListNotice.of(most, ports.withQueues(port), place));
         MemberView.notListed(ports.members(port))
@@ -95,8 +95,9 @@ public class PortMessageResource {
         String messageId = MessageIds.of(id);
         Caller caller = Caller.of(request);
         int bytes = caller.operator() ? body : 0;
-        CompositeData found = ports.message(port, place, messageId, bytes).orElseThrow(() -> new NoSuchElementException(
-                "message " + messageId + " is not there, or another consumer has it locked"));
+        OpenMessageContent found = ports.message(port, place, messageId, bytes).orElseThrow(() ->
+                new NoSuchElementException("message " + messageId
+                        + " is not there, or another consumer has it locked"));
         if (bytes > 0) {
             ConsoleMessage.BODY_READ.log(caller.at(request), messageId, port);
         }
@@ -168,7 +169,7 @@ public class PortMessageResource {
         Message done = new PortAudit(request, port, verb + " of message " + messageId + where(place)).run(operator ->
                 new Announcement(journal, new OperatorAction(operator, port, "", PARTICIPLES.get(verb) + where(place),
                         List.of(IdSearch.whole(messageId))))
-                        .around(() -> ports.handle(port, verb, place, messageId, operator)));
+                        .around(() -> ports.port(port).handleMessage(verb, place, messageId, operator)));
         if (isInput(place)) {
             new RetryingMessages(fleet).removed(port, messageId);
         }
@@ -190,7 +191,7 @@ public class PortMessageResource {
     }
 
     private Optional<LastFailure> failure(String port, String messageId) {
-        return ports.failure(port, messageId).map(known -> OpenRecords.read(LastFailure.class, known));
+        return ports.failure(port, messageId).map(LastFailure::of);
     }
 
     /** The port remembers its latest failures only, and none from before a restart. */

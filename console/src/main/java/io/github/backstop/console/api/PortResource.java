@@ -6,7 +6,6 @@ import io.github.backstop.console.api.http.ProgressHeaders;
 import io.github.backstop.console.api.http.RecordJson;
 import io.github.backstop.console.api.http.ValueRule;
 import io.github.backstop.console.api.model.HistoryEntry;
-import io.github.backstop.console.api.model.OpenRecords;
 import io.github.backstop.console.api.model.Port;
 import io.github.backstop.console.api.model.Setting;
 import io.github.backstop.console.security.Caller;
@@ -113,8 +112,8 @@ public class PortResource {
         JsonObjectBuilder details = RecordJson.JSON.createObjectBuilder(RecordJson.object(state));
         RecordJson.object(PortConfiguration.of(ports, port, QUEUE_AGE)).forEach(details::add);
         RecordJson.object(new PortWaiting(ports.waiting(port).first())).forEach(details::add);
-        PortSettings settings = new PortSettings(OpenRecords.list(Setting.class, ports.settings(port)).stream()
-                .map(setting -> setting.labelled(ports.sourceLabel(setting.source()))).toList());
+        PortSettings settings = new PortSettings(ports.port(port).getSettingsInForce().stream()
+                .map(setting -> Setting.of(setting, ports.sourceLabel(setting.getSource()))).toList());
         RecordJson.object(settings).forEach(details::add);
         return details.build();
     }
@@ -123,8 +122,8 @@ public class PortResource {
     @Path(ConsoleApi.PORT + "/history")
     @Operation(summary = "List a port's last 200 events since it was deployed, newest first.")
     public PortHistory listPortEvents(@PathParam("port") String port) {
-        return new PortHistory(OpenRecords.list(HistoryEntry.class,
-                MissingPorts.explaining(fleet, () -> ports.history(port))));
+        return new PortHistory(MissingPorts.explaining(fleet, ports.port(port)::getHistory).stream()
+                .map(HistoryEntry::of).toList());
     }
 
     private Port state(PortSignals port) {

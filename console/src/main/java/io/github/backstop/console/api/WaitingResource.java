@@ -113,9 +113,9 @@ public class WaitingResource {
         String message = IdSearch.whole(id);
         return new PortAudit(request, port, verb + " waiting message " + message).run(operator -> {
             if (move) {
-                fleet.portsOf(server, port).moveWaiting(port, message, operator);
+                fleet.portsOf(server, port).port(port).moveWaiting(message, operator);
             } else {
-                fleet.portsOf(server, port).retryWaiting(port, message, operator);
+                fleet.portsOf(server, port).port(port).retryWaiting(message, operator);
             }
             return RetryingMessages.promise(port, "message " + message, move);
         });

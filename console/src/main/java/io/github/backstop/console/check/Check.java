@@ -22,6 +22,7 @@ import io.github.backstop.port.check.NodeId;
 import io.github.backstop.port.check.Rule;
 import io.github.backstop.port.check.ServerFindings;
 import io.github.backstop.port.explain.Remedy;
+import io.github.backstop.port.management.OpenSetting;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -31,7 +32,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import javax.management.openmbean.CompositeData;
 
 /** One run of the check: asks each port on each server, and merges what they have in common. */
 public final class Check {
@@ -120,13 +120,13 @@ public final class Check {
         ids.forEach((server, id) -> FleetFindings.sharedNodeId(id, all).ifPresent(one -> add(one, server.name())));
     }
 
-    private void compareSettings(Map<CheckedPort, Answer<CompositeData[]>> answers) {
-        Map<String, Map<FleetServer, CompositeData[]>> ports = new LinkedHashMap<>();
+    private void compareSettings(Map<CheckedPort, Answer<List<OpenSetting>>> answers) {
+        Map<String, Map<FleetServer, List<OpenSetting>>> ports = new LinkedHashMap<>();
         answers.forEach((port, answer) -> {
-            CompositeData[] settings = read(answer, why -> {
+            List<OpenSetting> settings = read(answer, why -> {
                 add(Finding.unchecked("fleet", "whether ports that did not answer have the others' settings",
                         Remedy.of("compare them with", "backstop show")), port.server().name());
-                return new CompositeData[0];
+                return List.of();
             });
             ports.computeIfAbsent(port.name(), any -> new LinkedHashMap<>()).put(port.server(), settings);
         });

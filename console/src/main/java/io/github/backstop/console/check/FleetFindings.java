@@ -10,9 +10,9 @@ import io.github.backstop.port.check.NodeId;
 import io.github.backstop.port.check.Rule;
 import io.github.backstop.port.check.ServerFindings;
 import io.github.backstop.port.config.PortProperties;
+import io.github.backstop.port.management.OpenSetting;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -20,7 +20,6 @@ import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import javax.management.openmbean.CompositeData;
 
 /** What shows only when servers are compared. */
 final class FleetFindings {
@@ -39,11 +38,11 @@ final class FleetFindings {
     }
 
     /** @param settings those of one port in force, by server */
-    static Optional<Finding> differentSettings(String port, Map<FleetServer, CompositeData[]> settings) {
+    static Optional<Finding> differentSettings(String port, Map<FleetServer, List<OpenSetting>> settings) {
         Map<String, Map<String, Set<String>>> serversByValue = new TreeMap<>();
-        settings.forEach((server, all) -> Stream.of(all).filter(one -> FAILURE_SETTINGS.contains(text(one, "name")))
-                .forEach(one -> serversByValue.computeIfAbsent(text(one, "name"), name -> new TreeMap<>())
-                        .computeIfAbsent(text(one, "value"), value -> new TreeSet<>()).add(server.name())));
+        settings.forEach((server, all) -> all.stream().filter(one -> FAILURE_SETTINGS.contains(one.getName()))
+                .forEach(one -> serversByValue.computeIfAbsent(one.getName(), name -> new TreeMap<>())
+                        .computeIfAbsent(one.getValue(), value -> new TreeSet<>()).add(server.name())));
         String differences = serversByValue.entrySet().stream().filter(setting -> setting.getValue().size() > 1)
                 .map(setting -> setting.getKey() + " is " + where(setting.getValue()))
                 .collect(Collectors.joining("; "));
@@ -65,9 +64,5 @@ final class FleetFindings {
     private static String where(Map<String, Set<String>> serversByValue) {
         return serversByValue.entrySet().stream().map(value -> (value.getKey().isEmpty() ? "unset" : value.getKey())
                 + " on " + String.join(" and ", value.getValue())).collect(Collectors.joining(", "));
-    }
-
-    private static String text(CompositeData setting, String key) {
-        return Objects.toString(setting.get(key), "");
     }
 }

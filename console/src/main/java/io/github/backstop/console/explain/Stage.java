@@ -2,10 +2,10 @@
 package io.github.backstop.console.explain;
 
 import io.github.backstop.console.pages.html.Format;
+import io.github.backstop.port.management.ExplainedRound;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
-import javax.management.openmbean.CompositeData;
 
 /** A box in the drawing of a message's deliveries. The tone is a class of the style sheet. */
 public record Stage(String text, String tone) {
@@ -14,10 +14,10 @@ public record Stage(String text, String tone) {
     private static final int MOST_DRAWN = 6;
 
     /** Draws the rounds of an explanation, each of which begins with a start of the port. */
-    static List<Stage> of(CompositeData[] rounds) {
+    static List<Stage> of(List<ExplainedRound> rounds) {
         List<Stage> stages = new ArrayList<>();
-        for (CompositeData round : rounds) {
-            int times = (Integer) round.get("times");
+        for (ExplainedRound round : rounds) {
+            int times = round.getTimes();
             if (times != 1) {
                 stages.add(new Stage(times == 0 ? "Every start ends the same way"
                         : Format.number(times) + " starts end the same way", "bad"));
@@ -25,11 +25,10 @@ public record Stage(String text, String tone) {
             } else if (!stages.isEmpty()) {
                 stages.add(new Stage("Port is started", "idle"));
             }
-            String ending = (String) round.get("ending");
+            String ending = round.getEnding();
             boolean endless = ending.equals("ENDLESS") || ending.equals("PROVIDER_DECIDES");
-            stages.addAll(deliveries((Integer) round.get("firstDelivery"),
-                    endless ? 2 : (Integer) round.get("deliveries")));
-            stages.add(ending(ending, (String) round.get("queue")));
+            stages.addAll(deliveries(round.getFirstDelivery(), endless ? 2 : round.getDeliveries()));
+            stages.add(ending(ending, round.getQueue()));
         }
         return stages;
     }

@@ -64,7 +64,7 @@ public record RetryingMessages(Fleet fleet) {
     public void removed(String port, String messageId) {
         fleet.recentPorts().changed(port);
         if (fleet.isShared() && fleet.servers(port).stream().anyMatch(RetryingMessages::mayBeAtMessage)) {
-            onEach(port, (server, ports) -> ports.removedElsewhere(port, messageId));
+            onEach(port, (server, ports) -> ports.port(port).removedElsewhere(messageId));
         }
     }
 

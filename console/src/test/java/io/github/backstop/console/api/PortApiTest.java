@@ -7,9 +7,9 @@ import io.github.backstop.console.api.http.ProgressHeaders;
 import io.github.backstop.console.testing.FakeMembers;
 import io.github.backstop.console.testing.FakePort;
 import io.github.backstop.console.testing.Http;
-import io.github.backstop.console.testing.PortMXBean;
 import io.github.backstop.fleet.journal.JournalEntries;
 import io.github.backstop.fleet.journal.MessageKey;
+import io.github.backstop.port.management.OpenHistoryEntry;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
@@ -252,8 +252,8 @@ class PortApiTest {
     @ValueSource(strings = {"text/plain", "application/json", "text/html"})
     void eventsShowTheirWholeCauseWithVisibleEscapes(String accept) throws Exception {
         String cause = "x".repeat(200) + "\u001b[31m \u009b Привет \u202eabc";
-        new FakePort("orders", "STOPPED").with("LastFailure", cause).with("History", new PortMXBean.HistoryEntry[] {
-            FakePort.of(PortMXBean.HistoryEntry.class, Map.of("Text", cause))}).in(API.server);
+        new FakePort("orders", "STOPPED").with("LastFailure", cause).with("History",
+                List.of(new OpenHistoryEntry("", "", cause, "", ""))).in(API.server);
 
         for (String line : List.of("GET /ports/orders", "GET /ports/orders/history")) {
             assertThat(API.send(ApiRuntime.request(line).header("Accept", accept)).body.toString())

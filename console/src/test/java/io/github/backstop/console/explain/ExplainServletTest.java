@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.github.backstop.console.testing.Http;
 import io.github.backstop.port.explain.Remedy;
 import io.github.backstop.port.explain.Warning;
-import io.github.backstop.port.management.ExplainedRound;
 import io.github.backstop.port.management.ExplanationMXBean;
 import io.github.backstop.port.management.PoisonExplanation;
 import java.util.List;
@@ -20,77 +19,31 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Against MXBeans with the adapter's names and types: the console shares no class with it. */
 class ExplainServletTest {
     private final MBeanServer server = MBeanServerFactory.newMBeanServer();
 
-    /** As the adapter's. */
+    private static PoisonExplanation explain(Map<String, String> values) {
+        if (values.containsValue("many")) {
+            throw new IllegalArgumentException("BOTHRESH=many is invalid; expected 0 to 999999999");
+        }
+        return new PoisonExplanation(List.of("The message <b> goes", values.toString()),
+                List.of(new Warning(Warning.Kind.NO_BACKOUT_QUEUE, "none; or few", List.of(Remedy.of("name one")))),
+                List.of("persistent=true"), List.of(), Map.of("BOTHRESH", "7"), "");
+    }
+
+    /** The part of a port that this page calls. */
     public interface ExplainedMXBean {
-        Result explain(Map<String, String> values);
-
-        Result explainWith(Map<String, String> values);
+        PoisonExplanation explainWith(Map<String, String> values);
     }
 
-    /** Composite data in JMX. */
-    public interface Result {
-        default String getOutcome() {
-            return "";
-        }
-
-        String[] getSteps();
-
-        List<Warning> getFindings();
-
-        String[] getAssumed();
-
-        List<ExplainedRound> getRounds();
-
-        Map<String, String> getValues();
+    private void registerPort(String name) throws Exception {
+        server.registerMBean(new StandardMBean(ExplainServletTest::explain, ExplainedMXBean.class, true),
+                new ObjectName("io.github.backstop:type=ListenerPort,name=" + ObjectName.quote(name)));
     }
 
-    private record Fixed(Map<String, String> asked) implements Result {
-        @Override
-        public String[] getSteps() {
-            return new String[] {"The message <b> goes", asked.toString()};
-        }
-
-        @Override
-        public List<Warning> getFindings() {
-            return List.of(new Warning(Warning.Kind.NO_BACKOUT_QUEUE, "none; or few", List.of(Remedy.of("name one"))));
-        }
-
-        @Override
-        public List<ExplainedRound> getRounds() {
-            return List.of();
-        }
-
-        @Override
-        public String[] getAssumed() {
-            return new String[] {"persistent=true"};
-        }
-
-        @Override
-        public Map<String, String> getValues() {
-            return Map.of("BOTHRESH", "7");
-        }
-    }
-
-    private void register(String name) throws Exception {
-        ExplainedMXBean bean = new ExplainedMXBean() {
-            @Override
-            public Result explain(Map<String, String> values) {
-                return explainWith(values);
-            }
-
-            @Override
-            public Result explainWith(Map<String, String> values) {
-                if (values.containsValue("many")) {
-                    throw new IllegalArgumentException("BOTHRESH=many is invalid; expected 0 to 999999999");
-                }
-                return new Fixed(values);
-            }
-        };
-        server.registerMBean(new StandardMBean(bean, ExplainedMXBean.class, true), new ObjectName(name));
+    private void registerAdapter() throws Exception {
+        server.registerMBean(new StandardMBean(ExplainServletTest::explain, ExplanationMXBean.class, true),
+                new ObjectName("io.github.backstop:type=Explanation"));
     }
 
     private String get(Map<String, String> parameters) throws Exception {
@@ -110,7 +63,7 @@ class ExplainServletTest {
 
     @Test
     void asksThePortWithTheValuesThatWereTyped() throws Exception {
-        register("io.github.backstop:type=ListenerPort,name=" + ObjectName.quote("LP: \"1\""));
+        registerPort("LP: \"1\"");
 
         assertThat(get(Map.of("port", "LP: \"1\"", "BOTHRESH", "3", "BOQNAME", " ")))
                 .contains("<li>The message &lt;b&gt; goes</li>", "<li>{BOTHRESH=3}</li>",
@@ -120,7 +73,7 @@ class ExplainServletTest {
 
     @Test
     void asksTheAdapterWhereNoPortIsNamed() throws Exception {
-        register("io.github.backstop:type=Explanation");
+        registerAdapter();
 
         assertThat(get(Map.of("port", "", "maximumRetries", "4"))).contains("maximumRetries=4");
     }
@@ -129,7 +82,7 @@ class ExplainServletTest {
     void saysWhatWasRefusedAndWhatIsNotThere() throws Exception {
         assertThat(get(Map.of("port", "<x>"))).contains("no listener port &lt;x&gt;");
         assertThat(get(Map.of("BOTHRESH", "1"))).contains("Name a port: this server cannot explain");
-        register("io.github.backstop:type=Explanation");
+        registerAdapter();
         assertThat(get(Map.of("BOTHRESH", "many"))).contains("BOTHRESH=many is invalid; expected 0 to 999999999");
     }
 

@@ -4,6 +4,7 @@ package io.github.backstop.console.failures;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.github.backstop.console.api.model.PortMessage;
 import io.github.backstop.console.deadletters.DeadLetters;
 import io.github.backstop.console.privacy.LimitedView;
 import io.github.backstop.console.testing.PrivacyRules;
@@ -11,10 +12,11 @@ import io.github.backstop.fleet.journal.HistoryQuery;
 import io.github.backstop.fleet.journal.JournalEntry;
 import io.github.backstop.fleet.member.TestServer;
 import io.github.backstop.fleet.ports.Ports;
+import io.github.backstop.port.management.OpenHistoryEntry;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.logging.Logger;
 import java.util.logging.SimpleFormatter;
 import java.util.logging.StreamHandler;
@@ -45,7 +47,7 @@ class ConfidentialDataTest extends Incident {
         assertThat(new DeadLetters(MBEANS).show("LP.ORDERS", dead, 12)).contains("usr.pin: ********", "2a")
                 .doesNotContain(PART);
         assertThat(everything(row, ports).toString()).contains("cannot parse: card ****").doesNotContain(PART);
-        assertThat(ports.message("LP.ORDERS", "BACKOUT", row.id(), 17).orElseThrow().toString())
+        assertThat(readByPort(ports, row.id(), 17))
                 .contains("body=card ************,").doesNotContain(PART);
         for (MessageQuery query : List.of(text(CARD), MessageQuery.ALL.withContent("pin=" + PART, "", ""),
                 MessageQuery.ALL.withContent("", PART, ""))) {
@@ -69,7 +71,7 @@ class ConfidentialDataTest extends Incident {
                 .doesNotContain("cannot parse", CARD);
         assertThat(contents.read(row.id(), 4, OPERATOR).content().bytes()).asString(StandardCharsets.UTF_8)
                 .isEqualTo("****");
-        assertThat(bodies("BOQ").toString() + ports.message("LP.ORDERS", "BACKOUT", row.id(), 99).orElseThrow())
+        assertThat(bodies("BOQ").toString() + readByPort(ports, row.id(), 99))
                 .doesNotContain("card", CARD);
         assertThat(list(text(CARD))).isEmpty();
         assertThat(list(MessageQuery.ALL.withContent("", "card", ""))).isEmpty();
@@ -175,7 +177,13 @@ class ConfidentialDataTest extends Incident {
     private List<Object> everything(FailedMessage row, Ports ports) {
         return List.of(row, messages.variants(""), contents.read(row.id(), 0, VIEWER), ports.list(),
                 journal.history(HistoryQuery.latest(100)),
-                Arrays.stream(ports.history("LP.ORDERS")).map(event -> event.get("text")).toList());
+                ports.port("LP.ORDERS").getHistory().stream().map(OpenHistoryEntry::getText).toList());
+    }
+
+    /** Returns every field of the port's answer. */
+    private static String readByPort(Ports ports, String id, int bytes) {
+        return PortMessage.of(ports.message("LP.ORDERS", "BACKOUT", id, bytes).orElseThrow(), true, Optional.empty())
+                .toString();
     }
 
     private static MessageQuery text(String text) {

@@ -9,15 +9,15 @@ import static org.awaitility.Awaitility.await;
 
 import com.ibm.mq.MQMessage;
 import com.ibm.mq.constants.CMQC;
-import io.github.backstop.console.api.model.OpenRecords;
 import io.github.backstop.console.api.model.RedriveStatus;
 import io.github.backstop.console.deadletters.DeadLetters;
 import io.github.backstop.console.deadletters.RedriveWish;
 import io.github.backstop.dlq.management.DeadLetterQueueMXBean;
 import io.github.backstop.dlq.management.OpenRedrive;
-import io.github.backstop.fleet.ports.PortCall;
+import io.github.backstop.fleet.ports.PortBean;
 import io.github.backstop.fleet.ports.Ports;
 import io.github.backstop.formats.MessageDescriptor;
+import io.github.backstop.port.management.OpenHistoryEntry;
 import io.github.backstop.qmgr.QueuedMessage;
 import io.github.backstop.qmgr.queue.LocalQueue;
 import java.util.List;
@@ -25,7 +25,6 @@ import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.logging.Logger;
 import javax.management.JMX;
-import javax.management.ObjectName;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -45,7 +44,8 @@ class RedriveAsReleasedTest extends Incident {
     private final List<String> lines = new CopyOnWriteArrayList<>();
     private final DeadLetters letters = new DeadLetters(MBEANS);
     private final DeadLetterQueueMXBean mxBean = JMX.newMXBeanProxy(MBEANS,
-            (ObjectName) PortCall.on("DeadLetterQueue", PORT, name -> name), DeadLetterQueueMXBean.class);
+            PortBean.objectName("io.github.backstop:type=DeadLetterQueue,name=\"" + PORT + '"'),
+            DeadLetterQueueMXBean.class);
     private Redrives redrives;
 
     @BeforeEach
@@ -105,7 +105,7 @@ class RedriveAsReleasedTest extends Incident {
     }
 
     private void assertCounts(String state, int seen, int matched) {
-        assertThat(OpenRecords.read(RedriveStatus.class, letters.progress(PORT)))
+        assertThat(RedriveStatus.of(letters.progress(PORT)))
                 .isEqualTo(new RedriveStatus("", matched, matched, 0, seen, state));
     }
 
@@ -159,8 +159,8 @@ class RedriveAsReleasedTest extends Incident {
         redrives.start(PORT, ALL, OPERATOR);
         awaitState("DONE");
 
-        assertThat(new Ports(MBEANS).history(PORT)).filteredOn(event -> event.get("id").equals("BSTP0756I"))
-                .extracting(event -> event.get("text")).containsExactly("redriven from DLQ");
+        assertThat(new Ports(MBEANS).port(PORT).getHistory()).filteredOn(event -> event.getId().equals("BSTP0756I"))
+                .extracting(OpenHistoryEntry::getText).containsExactly("redriven from DLQ");
         assertThat(auditedIds("redriven from DLQ")).hasSize(3);
     }
 

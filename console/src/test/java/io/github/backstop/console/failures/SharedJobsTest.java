@@ -12,7 +12,6 @@ import com.ibm.mq.MQGetMessageOptions;
 import com.ibm.mq.MQMessage;
 import com.ibm.mq.MQQueue;
 import com.ibm.mq.constants.CMQC;
-import io.github.backstop.console.api.model.OpenRecords;
 import io.github.backstop.console.api.model.RedriveStatus;
 import io.github.backstop.console.deadletters.DeadLetters;
 import io.github.backstop.console.deadletters.RedriveSelection;
@@ -319,7 +318,7 @@ class SharedJobsTest extends FleetIncident {
     }
 
     private RedriveStatus redrive() {
-        return OpenRecords.read(RedriveStatus.class, new DeadLetters(MBEANS).progress("LP.ORDERS"));
+        return RedriveStatus.of(new DeadLetters(MBEANS).progress("LP.ORDERS"));
     }
 
     @Test

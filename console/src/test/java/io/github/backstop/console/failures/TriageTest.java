@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.tuple;
 import static org.awaitility.Awaitility.await;
 
 import io.github.backstop.console.deadletters.DeadLetters;
+import io.github.backstop.dlq.management.OpenDeadLetter;
 import io.github.backstop.fleet.journal.Failure;
 import io.github.backstop.fleet.journal.HistoryQuery;
 import io.github.backstop.fleet.journal.JournalEntries;
@@ -18,9 +19,11 @@ import io.github.backstop.fleet.queues.MessageContent;
 import io.github.backstop.port.failure.FailureCause;
 import io.github.backstop.port.failure.Variant;
 import io.github.backstop.port.management.ListenerPortMXBean;
+import io.github.backstop.port.management.OpenMessage;
 import java.sql.SQLException;
 import java.time.Clock;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
@@ -75,17 +78,17 @@ class TriageTest extends Incident {
         List<String> ids = list(MessageQuery.ALL).stream().map(FailedMessage::id).toList();
 
         assertThat(ids).hasSize(2).doesNotHaveDuplicates();
-        assertThat(ports.messages("LP.ORDERS", "DEAD_LETTER", 10)).extracting(row -> row.get("messageId"))
+        assertThat(ports.port("LP.ORDERS").browseMessages("DEAD_LETTER", 10)).extracting(OpenMessage::getMessageId)
                 .containsExactlyElementsOf(ids);
-        assertThat(letters.list("LP.ORDERS", "", 10)).extracting(row -> row.get("messageId"))
+        assertThat(letters.list("LP.ORDERS", "", 10)).extracting(OpenDeadLetter::getMessageId)
                 .containsExactlyElementsOf(ids);
         String shown = letters.show("LP.ORDERS", ids.get(0), 0);
-        String ofThePort = ports.message("LP.ORDERS", "DEAD_LETTER", ids.get(0), 0).orElseThrow().get("headers")
-                .toString();
+        Map<String, String> ofThePort = ports.message("LP.ORDERS", "DEAD_LETTER", ids.get(0), 0).orElseThrow()
+                .getHeaders();
         assertThat(contents.read(ids.get(0), 0, VIEWER).content().headers()).hasSizeGreaterThan(20)
                 .allSatisfy(field -> {
                     assertThat(shown).contains(field.name() + ": " + field.value());
-                    assertThat(ofThePort).contains("key=" + field.name() + ", value=" + field.value());
+                    assertThat(ofThePort).containsEntry(field.name(), field.value());
                 });
     }
 

@@ -5,18 +5,22 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import io.github.backstop.console.api.model.Setting;
 import io.github.backstop.console.failures.service.FailureServices;
 import io.github.backstop.fleet.journal.HistoryQuery;
 import io.github.backstop.fleet.journal.Journal;
 import io.github.backstop.fleet.journal.JournalEntry;
 import io.github.backstop.fleet.member.TestServer;
 import io.github.backstop.fleet.queues.Action;
-import io.github.backstop.fleet.queues.ListenerPortMXBean;
 import io.github.backstop.port.failure.FailedDelivery;
 import io.github.backstop.port.failure.FailureCause;
 import io.github.backstop.port.journal.JournalRecorder;
+import io.github.backstop.port.management.ListenerPortMXBean;
+import io.github.backstop.port.management.MessageFailure;
+import io.github.backstop.port.management.OpenMessage;
+import io.github.backstop.port.management.OpenMessageContent;
+import io.github.backstop.port.management.OpenSetting;
 import io.github.backstop.port.management.ScannedRow;
+import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Comparator;
@@ -46,7 +50,7 @@ class WrappedResendTest {
     void theJobReadsTheOutcomesFromTheCounters(int failing, JobState end, int leastDone, int mostDone,
             String restart, @TempDir Path directory) throws Exception {
         MBeanServer jmx = MBeanServerFactory.newMBeanServer();
-        jmx.registerMBean(new StandardMBean(new WrappedPort(failing, restart), ListenerPortMXBean.class, true),
+        jmx.registerMBean(mbeanOf(new WrappedPort(failing, restart)),
                 new ObjectName("io.github.backstop:type=ListenerPort,name=\"LP\""));
         try (Journal journal = Journal.inDirectory(directory, jmx);
                 FailureServices services = new FailureServices(jmx, journal, directory, Instant::now)) {
@@ -66,7 +70,7 @@ class WrappedResendTest {
     void onlyAPermanentDeletePasses(@TempDir Path directory) throws Exception {
         MBeanServer jmx = MBeanServerFactory.newMBeanServer();
         WrappedPort port = new WrappedPort(0, "");
-        jmx.registerMBean(new StandardMBean(port, ListenerPortMXBean.class, true),
+        jmx.registerMBean(mbeanOf(port),
                 new ObjectName("io.github.backstop:type=ListenerPort,name=\"LP\""));
         try (Journal journal = Journal.inDirectory(directory, jmx);
                 FailureServices services = new FailureServices(jmx, journal, directory, Instant::now)) {
@@ -88,7 +92,7 @@ class WrappedResendTest {
     void theListFollowsReplacementsOfAllPriorities(@TempDir Path directory) throws Exception {
         MBeanServer jmx = MBeanServerFactory.newMBeanServer();
         WrappedPort port = new WrappedPort(0, "");
-        jmx.registerMBean(new StandardMBean(port, ListenerPortMXBean.class, true),
+        jmx.registerMBean(mbeanOf(port),
                 new ObjectName("io.github.backstop:type=ListenerPort,name=\"LP\""));
         Random random = new Random(1);
         Instant now = Instant.now();
@@ -112,7 +116,7 @@ class WrappedResendTest {
         MBeanServer jmx = MBeanServerFactory.newMBeanServer();
         WrappedPort port = new WrappedPort(0, "");
         port.firstIds.put("ID:100", "ID:7");
-        jmx.registerMBean(new StandardMBean(port, ListenerPortMXBean.class, true),
+        jmx.registerMBean(mbeanOf(port),
                 new ObjectName("io.github.backstop:type=ListenerPort,name=\"LP\""));
         new JournalRecorder(() -> jmx).failed("LP", "ORDERS", "shop.OrderBean",
                 new FailedDelivery("ID:7", 1, FailureCause.of(new IllegalStateException("sold out")), Instant.now()));
@@ -134,7 +138,7 @@ class WrappedResendTest {
         MBeanServer jmx = MBeanServerFactory.newMBeanServer();
         WrappedPort port = new WrappedPort(0, "");
         port.firstIds.put("ID:100", "ID:9");
-        jmx.registerMBean(new StandardMBean(port, NamedPort.class, true),
+        jmx.registerMBean(mbeanOf(port),
                 new ObjectName("io.github.backstop:type=ListenerPort,name=\"LP\""));
         JournalRecorder recorder = new JournalRecorder(() -> jmx);
         recorder.copied("LP", "ID:7", "ID:8");
@@ -157,7 +161,7 @@ class WrappedResendTest {
         disabled.putAll(Map.of("backstop.journal.enabled", "false", "backstop.journal.directory",
                 directory.toString()));
         MBeanServer jmx = MBeanServerFactory.newMBeanServer();
-        jmx.registerMBean(new StandardMBean(new WrappedPort(0, ""), NamedPort.class, true),
+        jmx.registerMBean(mbeanOf(new WrappedPort(0, "")),
                 new ObjectName("io.github.backstop:type=ListenerPort,name=\"LP\""));
         try (Journal journal = Journal.start(disabled, jmx);
                 TestServer console = new TestServer(jmx, journal, directory)) {
@@ -168,13 +172,22 @@ class WrappedResendTest {
         }
     }
 
-    /** The fleet lists a port by its name. */
-    public interface NamedPort extends ListenerPortMXBean {
-        String getName();
+    /** What the port does not have fails, as a getter may. */
+    private static StandardMBean mbeanOf(WrappedPort port) {
+        ListenerPortMXBean whole = (ListenerPortMXBean) Proxy.newProxyInstance(WrappedPort.class.getClassLoader(),
+                new Class<?>[] {ListenerPortMXBean.class}, (self, method, arguments) -> {
+                    try {
+                        return WrappedPort.class.getMethod(method.getName(), method.getParameterTypes())
+                                .invoke(port, arguments);
+                    } catch (NoSuchMethodException e) {
+                        throw new IllegalStateException("the test's port lacks " + method.getName(), e);
+                    }
+                });
+        return new StandardMBean(whole, ListenerPortMXBean.class, true);
     }
 
     /** Has 30 backed-out messages, and processes each resent one at once. */
-    private static final class WrappedPort implements NamedPort {
+    static final class WrappedPort {
         private final List<String> backedOut =
                 new CopyOnWriteArrayList<>(IntStream.range(0, 30).mapToObj(i -> "ID:" + (100 + i)).toList());
         private final Map<String, String> firstIds = new HashMap<>();
@@ -186,62 +199,50 @@ class WrappedResendTest {
             this.restart = restart;
         }
 
-        @Override
         public String getName() {
             return "LP";
         }
 
-        @Override
         public Map<String, String> getStatus() {
             return Map.of("state", getState());
         }
 
-        @Override
         public String getState() {
             return restart.isEmpty() ? "STARTED" : "STOPPED";
         }
 
-        @Override
         public String getNextAttempt() {
             return restart;
         }
 
-        @Override
         public String getDestination() {
             return "ORDERS";
         }
 
-        @Override
         public long getCommitted() {
             return Math.max(0, 30 - backedOut.size() - failing);
         }
 
-        @Override
         public long getRolledBack() {
             return Math.min(30 - backedOut.size(), failing);
         }
 
-        @Override
         public long getMoved() {
             return getRolledBack();
         }
 
-        @Override
         public int getActiveSessions() {
             return 0;
         }
 
-        @Override
-        public List<Setting> getSettingsInForce() {
-            return List.of(new Setting("backoutRequeueQueue", "BOQ"));
+        public List<OpenSetting> getSettingsInForce() {
+            return List.of(new OpenSetting("backoutRequeueQueue", "BOQ", "admin object", "", ""));
         }
 
-        @Override
-        public RecentFailure getFailure(String messageId) {
+        public MessageFailure getFailure(String messageId) {
             return null;
         }
 
-        @Override
         public List<ScannedRow> scanMessages(String place, List<String> texts) {
             return backedOut.stream().map(id -> new ScannedRow(id, "", "text", "ORDERS",
                     Map.of("JMSPriority", priority(id), "backstop_messageId", firstIds.getOrDefault(id, id)), true,
@@ -252,18 +253,15 @@ class WrappedResendTest {
             return id.substring(id.length() - 1);
         }
 
-        @Override
-        public Content readMessage(String place, String messageId, int longestBody) {
-            return backedOut.contains(messageId)
-                    ? new Content(new Summary(messageId, "", "text", "ORDERS"), Map.of(), "", true, true) : null;
+        public OpenMessageContent readMessage(String place, String messageId, int longestBody) {
+            OpenMessage message = new OpenMessage(messageId, 0, "", 4, true, -1, "text", "ORDERS");
+            return backedOut.contains(messageId) ? new OpenMessageContent(message, Map.of(), "", true, true) : null;
         }
 
-        @Override
         public String resendMessage(String place, String messageId, String failedOn, String operator) {
             return handleMessage("resend", place, messageId, operator);
         }
 
-        @Override
         public String handleMessage(String verb, String place, String messageId, String operator) {
             backedOut.remove(messageId);
             return "";

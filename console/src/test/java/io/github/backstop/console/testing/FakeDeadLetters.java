@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.console.testing;
 
+import io.github.backstop.dlq.management.DeadLetterQueueMXBean;
+import io.github.backstop.dlq.management.OpenDeadLetter;
+import io.github.backstop.dlq.management.OpenRedrive;
 import io.github.backstop.dlq.management.OpenSelection;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -14,40 +17,35 @@ import javax.management.StandardMBean;
 public final class FakeDeadLetters implements DeadLetterQueueMXBean {
 
     public final List<String> asked = new ArrayList<>();
-    private final Map<String, Object> letter = new HashMap<>(Map.of("MessageId", "ID:4711", "Reason",
+    private final Map<String, String> texts = new HashMap<>(Map.of("MessageId", "ID:4711", "Reason",
             "MQRC_Q_FULL 2053", "ReasonInWords", "the queue was full", "Destination", "ORDERS", "DestinationManager",
-            "QM1", "PutTime", "2026-01-02T03:04:05Z", "PutBy", "QM1", "Format", "MQSTR", "Length", 12, "Persistent",
-            true));
-    private final Map<String, Object> progress = new HashMap<>(Map.of("State", "RUNNING", "Seen", 5, "Matched", 4,
-            "Redriven", 2, "Refused", 1, "LastRefusal", "queue ORDERS: MQRC_Q_FULL 2053"));
+            "QM1", "PutTime", "2026-01-02T03:04:05Z", "PutBy", "QM1", "Format", "MQSTR", "State", "RUNNING",
+            "LastRefusal", "queue ORDERS: MQRC_Q_FULL 2053"));
     private int count = 1;
     public RuntimeException refusal;
 
     public FakeDeadLetters in(MBeanServer server, String port) throws Exception {
-        letter.put("BackoutCount", 0);
         server.registerMBean(new StandardMBean(this, DeadLetterQueueMXBean.class, true), new ObjectName(
                 "io.github.backstop:type=DeadLetterQueue,name=" + ObjectName.quote(port)));
         return this;
     }
 
     public FakeDeadLetters with(String field, String value) {
-        (letter.containsKey(field) ? letter : progress).put(field, value);
+        texts.put(field, value);
         return this;
     }
 
     @Override
-    public Letter[] browse(String filter, int most) {
+    public OpenDeadLetter[] browse(String filter, int most) {
         asked.add("browse " + filter + ' ' + most);
         if (refusal != null) {
             throw refusal;
         }
-        Letter[] letters = new Letter[Math.min(count, most)];
+        OpenDeadLetter[] letters = new OpenDeadLetter[Math.min(count, most)];
         for (int i = 0; i < letters.length; i++) {
-            Map<String, Object> one = new HashMap<>(letter);
-            if (count > 1) {
-                one.put("Destination", "ORDERS." + i % 12);
-            }
-            letters[i] = FakePort.of(Letter.class, one);
+            letters[i] = new OpenDeadLetter(texts.get("MessageId"), texts.get("Reason"), texts.get("ReasonInWords"),
+                    count > 1 ? "ORDERS." + i % 12 : texts.get("Destination"), texts.get("DestinationManager"),
+                    texts.get("PutTime"), texts.get("PutBy"), texts.get("Format"), 12, true, 0);
         }
         return letters;
     }
@@ -83,8 +81,18 @@ public final class FakeDeadLetters implements DeadLetterQueueMXBean {
     }
 
     @Override
-    public Redrive getRedrive() {
-        return FakePort.of(Redrive.class, progress);
+    public void noteRedriven(String queue, List<String> messageIds, String operator) {
+        throw new UnsupportedOperationException("no job can redrive its letters");
+    }
+
+    @Override
+    public String handle(String rules, String operator) {
+        throw new UnsupportedOperationException("the console passes no rules");
+    }
+
+    @Override
+    public OpenRedrive getRedrive() {
+        return new OpenRedrive(texts.get("State"), 5, 4, 2, 1, texts.get("LastRefusal"));
     }
 
     @Override

@@ -1,10 +1,20 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.console.testing;
 
+import io.github.backstop.port.management.ListenerPortMXBean;
+import io.github.backstop.port.management.MessageFailure;
 import io.github.backstop.port.management.OpenForecast;
+import io.github.backstop.port.management.OpenHistoryEntry;
+import io.github.backstop.port.management.OpenMessage;
+import io.github.backstop.port.management.OpenMessageContent;
+import io.github.backstop.port.management.OpenQueueSample;
+import io.github.backstop.port.management.OpenSetting;
 import io.github.backstop.port.management.OpenWaitingGroup;
+import io.github.backstop.port.management.OpenWaitingMessage;
 import io.github.backstop.port.management.SavedSettings;
-import java.lang.reflect.Array;
+import io.github.backstop.port.message.MessagePlace;
+import io.github.backstop.port.message.QueueDepth;
+import io.github.backstop.port.message.QueueSample;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.time.Instant;
@@ -14,6 +24,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import javax.management.MBeanServer;
@@ -22,6 +33,8 @@ import javax.management.StandardMBean;
 
 /** A port in an MBean server of the test's own. */
 public final class FakePort {
+    private static final Map<Class<?>, Object> EMPTY =
+            Map.of(long.class, 0L, int.class, 0, Map.class, Map.of(), List.class, List.of(), String.class, "");
 
     public final List<String> asked = new CopyOnWriteArrayList<>();
     public volatile RuntimeException refusal;
@@ -35,32 +48,27 @@ public final class FakePort {
 
     /** With something in each attribute, and with a message. */
     public static FakePort full(String name) {
-        PortMXBean.Message message = of(PortMXBean.Message.class, Map.of("MessageId", "ID:4711", "BackoutCount", 3,
-                "PutTime", "2026-01-02T03:04:05Z", "Priority", 4, "Persistent", true, "Length", 12, "Format", "MQSTR",
-                "Origin", "REFUNDS"));
+        OpenMessage message = new OpenMessage("ID:4711", 3, "2026-01-02T03:04:05Z", 4, true, 12, "MQSTR", "REFUNDS");
         return new FakePort(name, "STOPPED").with("StoppedBy", "POISON").with("Reason", "after 3 failed deliveries")
                 .with("LastFailedMessageId", "ID:4711").with("LastFailedDeliveryCount", 3)
                 .with("LastFailure", "shop.NoStock: sold out").with("LastFailureTime", "2026-01-02T03:04:05Z")
                 .with("Settings", Map.of("maximumRetries", "3")).with("Cluster", "member payara1, topic T: connected")
-                .with("SettingsInForce", new PortMXBean.Setting[] {of(PortMXBean.Setting.class, Map.of("Name",
-                        "maximumRetries", "Value", "3", "Source", "admin object", "Meaning", "How often.",
-                        "Unit", ""))})
-                .with("History", new PortMXBean.HistoryEntry[] {of(PortMXBean.HistoryEntry.class, Map.of("At",
-                        "2026-01-02T03:04:05Z", "Id", "BSTP0012W", "Text", "stopped after 3 failed deliveries",
-                        "MessageId", "ID:4711", "Operator", "", "Detail", ""))})
-                .with("Failure", of(PortMXBean.Failure.class, Map.of("MessageId", "ID:4711", "DeliveryCount", 3,
-                        "Cause", "shop.NoStock: sold out", "Times", new String[] {"2026-01-02T03:04:05Z"})))
-                .with("WaitingMessages", new PortMXBean.Waiting[] {of(PortMXBean.Waiting.class, Map.of("MessageId",
-                        "ID:4711", "Cause", "shop.NoStock: sold out", "Failures", 3, "Since", "2026-01-02T03:04:02Z",
-                        "FailedSeconds", 3L, "NextRetry", "2026-01-02T03:04:09Z", "MovesAt", "2026-01-02T03:19:02Z"))})
+                .with("SettingsInForce",
+                        List.of(new OpenSetting("maximumRetries", "3", "admin object", "How often.", "")))
+                .with("History", List.of(new OpenHistoryEntry("2026-01-02T03:04:05Z", "BSTP0012W",
+                        "stopped after 3 failed deliveries", "ID:4711", "")))
+                .with("Failure",
+                        new MessageFailure("ID:4711", 3, "shop.NoStock: sold out", List.of("2026-01-02T03:04:05Z")))
+                .with("WaitingMessages", List.of(new OpenWaitingMessage("ID:4711", "shop.NoStock: sold out", 3,
+                        "2026-01-02T03:04:02Z", 3, "2026-01-02T03:04:09Z", "2026-01-02T03:19:02Z")))
                 .with("WaitingGroups", List.of(new OpenWaitingGroup("5c1e0f6a9b2d3c47", 1, "2026-01-02T03:19:02Z",
                         "shop.NoStock", "shop.Work.on(Work.java:11)", "", false, "shop.NoStock: sold out", "")))
                 .with("forecast", new OpenForecast("The port stops.", "counted", 3, 0, 0, -1, 0, "", 0))
                 .with("savedSettings", new SavedSettings(
                         List.of(new SavedSettings.SavedValue("maximumRetries", "5", "3", "")), "", "Edit it."))
-                .with("browseMessages", new PortMXBean.Message[] {message})
-                .with("readMessage", of(PortMXBean.Content.class, Map.of("Message", message, "Headers",
-                        Map.of("Priority", "4"), "Body", "two of them", "Text", true, "Whole", true)));
+                .with("browseMessages", List.of(message))
+                .with("readMessage",
+                        new OpenMessageContent(message, Map.of("Priority", "4"), "two of them", true, true));
     }
 
     /** Waiting for its database. */
@@ -91,11 +99,10 @@ public final class FakePort {
 
     /** Watches this one queue, on a broker without a name. The capacity is -1 if it is unknown. */
     public FakePort watching(String place, String queue, long depth, long capacity, String oldestPutTime) {
-        Map<String, Object> sample = new HashMap<>(Map.of("Place", place, "Queue", queue, "BaseQueue", queue,
-                "Depth", depth, "Capacity", capacity, "OldestPutTime", oldestPutTime));
-        sample.putAll(Map.of("QueueManager", "", "QueueManagerId", "", "Capped", false,
-                "SampledAt", Instant.now().toString(), "FirstExpiry", ""));
-        return with("WatchedQueues", new PortMXBean.Sample[] {of(PortMXBean.Sample.class, sample)});
+        QueueDepth seen = new QueueDepth(MessagePlace.of(place), queue, depth,
+                oldestPutTime.isEmpty() ? null : Instant.parse(oldestPutTime));
+        return with("WatchedQueues", List.of(new OpenQueueSample(
+                new QueueSample(seen, queue, "", "", false, Instant.now(), capacity, Optional.empty()))));
     }
 
     /** Changes its state when it is started or stopped. */
@@ -105,10 +112,10 @@ public final class FakePort {
     }
 
     public FakePort in(MBeanServer server) throws Exception {
-        PortMXBean bean = (PortMXBean) Proxy.newProxyInstance(getClass().getClassLoader(),
-                new Class<?>[] {PortMXBean.class}, (self, method, arguments) -> answer(method.getName(),
-                        method.getReturnType(), arguments));
-        server.registerMBean(new StandardMBean(bean, PortMXBean.class, true), new ObjectName(
+        ListenerPortMXBean bean = (ListenerPortMXBean) Proxy.newProxyInstance(getClass().getClassLoader(),
+                new Class<?>[] {ListenerPortMXBean.class},
+                (self, method, arguments) -> answer(method.getName(), method.getReturnType(), arguments));
+        server.registerMBean(new StandardMBean(bean, ListenerPortMXBean.class, true), new ObjectName(
                 "io.github.backstop:type=ListenerPort,name=" + ObjectName.quote((String) attributes.get("Name"))));
         return this;
     }
@@ -124,6 +131,9 @@ public final class FakePort {
         }
         if (method.equals("eraseMessage")) {
             return false;
+        }
+        if (method.equals("refreshWatchedQueues")) {
+            return null;
         }
         if (method.equals("getCondition")) {
             return new FakeStatus(attributes).condition().name();
@@ -145,12 +155,6 @@ public final class FakePort {
             return "message " + arguments[2] + " was handled";
         }
         Object value = attributes.get(method.startsWith("get") ? method.substring("get".length()) : method);
-        if (value != null || type == void.class || type.isInterface() && type != Map.class) {
-            return value;
-        }
-        if (type.isArray()) {
-            return Array.newInstance(type.getComponentType(), 0);
-        }
-        return type == long.class ? (Object) 0L : type == int.class ? (Object) 0 : type == Map.class ? Map.of() : "";
+        return value != null ? value : EMPTY.get(type);
     }
 }

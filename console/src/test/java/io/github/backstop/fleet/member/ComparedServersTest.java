@@ -7,13 +7,13 @@ import static org.awaitility.Awaitility.await;
 import io.github.backstop.console.check.Check;
 import io.github.backstop.console.pages.html.ConsoleVersion;
 import io.github.backstop.console.testing.FakePort;
-import io.github.backstop.console.testing.PortMXBean;
 import io.github.backstop.fleet.journal.SharedPostgres;
 import io.github.backstop.port.check.NodeId;
 import io.github.backstop.port.check.ServerReport;
 import io.github.backstop.port.explain.Remedy;
-import io.github.backstop.ra.check.CheckMXBean;
-import io.github.backstop.ra.check.ReleaseMXBean;
+import io.github.backstop.port.management.CheckMXBean;
+import io.github.backstop.port.management.OpenSetting;
+import io.github.backstop.port.management.ReleaseMXBean;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -41,11 +41,6 @@ class ComparedServersTest {
     private Path directory;
     private TestServer one;
     private TestServer two;
-
-    /** The check of a port before 0.6.0. */
-    public interface EarlierCheckMXBean {
-        String getQueue();
-    }
 
     @BeforeEach
     void startBoth() {
@@ -100,11 +95,11 @@ class ComparedServersTest {
 
     private static void deploy(TestServer server, String retryFor, String sessions) throws Exception {
         server.deploy(PORT, 0).with("SettingsInForce",
-                new PortMXBean.Setting[] {setting("retryFor", retryFor), setting("maximumSessions", sessions)});
+                List.of(setting("retryFor", retryFor), setting("maximumSessions", sessions)));
     }
 
-    private static PortMXBean.Setting setting(String name, String value) {
-        return FakePort.of(PortMXBean.Setting.class, Map.of("Name", name, "Value", value));
+    private static OpenSetting setting(String name, String value) {
+        return new OpenSetting(name, value, "admin object", "", "");
     }
 
     private static void startAdapter(TestServer server, String release, String client) throws JMException {

@@ -15,6 +15,7 @@ import io.github.backstop.port.event.PortLog;
 import io.github.backstop.port.event.PortMessage;
 import io.github.backstop.port.explain.Remedy;
 import io.github.backstop.port.explain.SituationProperties;
+import io.github.backstop.port.management.CheckMXBean;
 import io.github.backstop.port.rules.DestinationFacts;
 import io.github.backstop.port.state.StoppedBy;
 import io.github.backstop.ra.config.ActivationConfig;

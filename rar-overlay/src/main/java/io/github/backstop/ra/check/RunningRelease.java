@@ -5,6 +5,7 @@ import com.ibm.mq.MQException;
 import io.github.backstop.formats.internal.BuildVersion;
 import io.github.backstop.port.event.PortLog;
 import io.github.backstop.port.event.PortMessage;
+import io.github.backstop.port.management.ReleaseMXBean;
 import io.github.backstop.ra.support.AdapterMessage;
 import java.lang.management.ManagementFactory;
 import java.util.Objects;

@@ -7,10 +7,10 @@ import static org.awaitility.Awaitility.await;
 
 import io.github.backstop.port.check.Finding;
 import io.github.backstop.port.check.ServerReport;
+import io.github.backstop.port.management.CheckMXBean;
 import io.github.backstop.port.management.ListenerPortMXBean;
 import io.github.backstop.ra.BackstopActivationSpec;
 import io.github.backstop.ra.ListenerPortSettings;
-import io.github.backstop.ra.check.CheckMXBean;
 import io.github.backstop.ra.config.ActivationConfig;
 import io.github.backstop.ra.config.AdapterProperties;
 import io.github.backstop.ra.config.ConnectionSettings;

@@ -7,10 +7,10 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
 import io.github.backstop.port.check.Finding;
+import io.github.backstop.port.management.CheckMXBean;
 import io.github.backstop.port.management.ListenerPortMXBean;
 import io.github.backstop.port.management.QueueAccessMXBean;
 import io.github.backstop.ra.BackstopActivationSpec;
-import io.github.backstop.ra.check.CheckMXBean;
 import io.github.backstop.ra.config.ConnectionSettings;
 import io.github.backstop.ra.mq.MqConnections;
 import io.github.backstop.ra.server.Ports;

@@ -7,8 +7,8 @@ import static org.awaitility.Awaitility.await;
 
 import io.github.backstop.port.check.Finding;
 import io.github.backstop.port.check.ServerReport;
+import io.github.backstop.port.management.CheckMXBean;
 import io.github.backstop.port.management.ListenerPortMXBean;
-import io.github.backstop.ra.check.CheckMXBean;
 import io.github.backstop.ra.outbound.BackstopManagedConnectionFactory;
 import io.github.backstop.ra.server.TestBean;
 import jakarta.jms.ConnectionFactory;

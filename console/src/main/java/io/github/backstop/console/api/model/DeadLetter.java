@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.console.api.model;
 
+import io.github.backstop.dlq.management.OpenDeadLetter;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
 /** A message with a dead-letter header. */
@@ -16,4 +17,11 @@ public record DeadLetter(
         @Schema(description = "When it came here: ISO-8601, UTC; empty if its header does not say.")
         String putTime,
         @Schema(description = "Name and number, such as MQRC_Q_FULL 2053.") String reason,
-        @Schema(description = "What it means, and what helps.") String reasonInWords) { }
+        @Schema(description = "What it means, and what helps.") String reasonInWords) {
+
+    public static DeadLetter of(OpenDeadLetter letter) {
+        return new DeadLetter(letter.getMessageId(), letter.getBackoutCount(), letter.getDestination(),
+                letter.getDestinationManager(), letter.getFormat(), letter.getLength(), letter.isPersistent(),
+                letter.getPutBy(), letter.getPutTime(), letter.getReason(), letter.getReasonInWords());
+    }
+}

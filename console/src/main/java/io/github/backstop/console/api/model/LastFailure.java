@@ -3,6 +3,7 @@ package io.github.backstop.console.api.model;
 
 import io.github.backstop.fleet.journal.JournalEntry;
 import io.github.backstop.fleet.text.ShortText;
+import io.github.backstop.port.management.MessageFailure;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -20,5 +21,10 @@ public record LastFailure(
         List<String> times = entries.stream().map(JournalEntry::at).sorted().map(Instant::toString).toList();
         return entries.stream().findFirst().flatMap(last -> last.failure().map(failure ->
                 new LastFailure(last.messageId(), failure.deliveryCount(), ShortText.cut(failure.trace()), times)));
+    }
+
+    public static LastFailure of(MessageFailure failure) {
+        return new LastFailure(ShortText.cut(failure.getMessageId()), failure.getDeliveryCount(),
+                ShortText.cut(failure.getCause()), failure.getTimes());
     }
 }

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.console.api.model;
 
+import io.github.backstop.fleet.text.ShortText;
+import io.github.backstop.port.management.OpenSetting;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
 /** A setting in force, and its source. */
@@ -14,7 +16,8 @@ public record Setting(
         @Schema(description = "The source as the console shows it.") String sourceLabel,
         @Schema(description = "Of the value, such as seconds; or empty.") String unit) {
 
-    public Setting labelled(String label) {
-        return new Setting(name, value, source, meaning, label, unit);
+    public static Setting of(OpenSetting setting, String sourceLabel) {
+        return new Setting(setting.getName(), ShortText.cut(setting.getValue()), setting.getSource(),
+                setting.getMeaning(), sourceLabel, setting.getUnit());
     }
 }

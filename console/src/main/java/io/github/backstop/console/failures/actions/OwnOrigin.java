@@ -8,9 +8,9 @@ import io.github.backstop.console.text.RefusedRequestException;
 import io.github.backstop.console.text.Wording;
 import io.github.backstop.fleet.ports.PortRefusedException;
 import io.github.backstop.fleet.queues.FailureQueue;
-import io.github.backstop.fleet.queues.ListenerPortMXBean;
 import io.github.backstop.fleet.queues.PortQueues;
 import io.github.backstop.port.failure.Source;
+import io.github.backstop.port.management.OpenMessageContent;
 import io.github.backstop.port.message.MessagePlace;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -24,8 +24,8 @@ record OwnOrigin(JobContext context, Selector selector) {
         String name = found.names().get(0);
         if (port.route().wrapped()) {
             // The port's move has written the origin into the copy, and the port refuses another queue's.
-            ListenerPortMXBean.Content copy = context.ports().port(port.port()).readMessage(place.name(), name, 0);
-            if (copy != null && copy.message().origin().isEmpty()) {
+            OpenMessageContent copy = context.ports().port(port.port()).readMessage(place.name(), name, 0);
+            if (copy != null && copy.getMessage().getOrigin().isEmpty()) {
                 throw new RefusedRequestException(unknown("another application may use " + found.queue().name()
                         + " too"));
             }

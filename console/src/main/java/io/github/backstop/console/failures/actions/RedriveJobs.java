@@ -58,7 +58,7 @@ final class RedriveJobs implements RedriveJobsMXBean, AutoCloseable {
             throw new PortRefusedException(RedriveMessage.UNDER_WAY);
         }
         try {
-            if (new DeadLetters(server).progress(port).get("state").equals("RUNNING")) {
+            if (new DeadLetters(server).progress(port).getState().equals("RUNNING")) {
                 throw new PortRefusedException(RedriveMessage.UNDER_WAY);
             }
             return start.get();

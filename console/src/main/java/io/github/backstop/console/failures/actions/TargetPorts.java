@@ -2,8 +2,8 @@
 package io.github.backstop.console.failures.actions;
 
 import io.github.backstop.console.failures.index.TrackedQueue;
-import io.github.backstop.fleet.queues.ListenerPortMXBean;
 import io.github.backstop.fleet.queues.PortQueues;
+import io.github.backstop.port.management.ListenerPortMXBean;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
@@ -63,7 +63,8 @@ final class TargetPorts {
 
     boolean hasFailed(String messageId, Instant since) {
         return ports.stream().map(port -> port.getFailure(messageId)).filter(Objects::nonNull)
-                .flatMap(failure -> failure.times().stream()).anyMatch(time -> !Instant.parse(time).isBefore(since));
+                .flatMap(failure -> failure.getTimes().stream())
+                .anyMatch(time -> !Instant.parse(time).isBefore(since));
     }
 
     private long sum(ToLongFunction<ListenerPortMXBean> counter) {

@@ -2,11 +2,10 @@
 package io.github.backstop.console.pages.deadletter;
 
 import io.github.backstop.console.pages.html.Visit;
-import java.util.Arrays;
+import io.github.backstop.dlq.management.OpenDeadLetter;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
-import javax.management.openmbean.CompositeData;
 
 /** The dead letters that match a filter. */
 public record DeadLetterList(Visit visit, List<Letter> letters) {
@@ -33,11 +32,10 @@ public record DeadLetterList(Visit visit, List<Letter> letters) {
     /** One row. */
     public record Letter(String id, Kind kind, String explanation, String putBy, String putTime, int length) { }
 
-    static DeadLetterList of(Visit visit, CompositeData[] letters) {
-        return new DeadLetterList(visit, Arrays.stream(letters).map(data -> new Letter((String) data.get("messageId"),
-                new Kind((String) data.get("destination"), (String) data.get("destinationManager"),
-                        (String) data.get("reason")), (String) data.get("reasonInWords"), (String) data.get("putBy"),
-                (String) data.get("putTime"), (Integer) data.get("length"))).toList());
+    static DeadLetterList of(Visit visit, List<OpenDeadLetter> letters) {
+        return new DeadLetterList(visit, letters.stream().map(one -> new Letter(one.getMessageId(),
+                new Kind(one.getDestination(), one.getDestinationManager(), one.getReason()), one.getReasonInWords(),
+                one.getPutBy(), one.getPutTime(), one.getLength())).toList());
     }
 
     public List<Letter> shown() {

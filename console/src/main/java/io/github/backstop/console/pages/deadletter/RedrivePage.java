@@ -2,16 +2,15 @@
 package io.github.backstop.console.pages.deadletter;
 
 import io.github.backstop.console.pages.html.Visit;
-import javax.management.openmbean.CompositeData;
+import io.github.backstop.dlq.management.OpenRedrive;
 
 /** The progress of a port's running or last redrive. */
 public record RedrivePage(Visit visit, String state, int seen, int matched, int redriven, int refused,
         String lastRefusal) {
 
-    static RedrivePage of(Visit visit, CompositeData now) {
-        return new RedrivePage(visit, (String) now.get("state"), (Integer) now.get("seen"),
-                (Integer) now.get("matched"), (Integer) now.get("redriven"), (Integer) now.get("refused"),
-                (String) now.get("lastRefusal"));
+    static RedrivePage of(Visit visit, OpenRedrive now) {
+        return new RedrivePage(visit, now.getState(), now.getSeen(), now.getMatched(), now.getRedriven(),
+                now.getRefused(), now.getLastRefusal());
     }
 
     public boolean isRunning() {

@@ -65,7 +65,7 @@ final class PendingSettings {
 
     private static Optional<SavedSettings> read(Ports server, String port) {
         try {
-            return Optional.of(server.saved(port)).filter(SavedSettings::differs);
+            return Optional.of(server.port(port).savedSettings()).filter(SavedSettings::differs);
         } catch (PortRefusedException | NoSuchPortException | JournalUnavailableException silent) {
             return Optional.empty();
         }

@@ -7,7 +7,6 @@ import io.github.backstop.fleet.member.ServerPort;
 import io.github.backstop.fleet.ports.Ports;
 import io.github.backstop.fleet.ports.WaitingGroup;
 import io.github.backstop.port.failure.CauseLine;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 
@@ -26,7 +25,8 @@ public record PortPage(Visit visit, PortRow row, String tab, List<PortEvent> eve
         String tab = row.fleet().isMissing() ? ""
                 : visit.choice("tab", "INPUT", "BACKOUT", "DEAD_LETTER", "events", "settings");
         return new PortPage(visit, row, tab,
-                tab.equals("events") ? Arrays.stream(ports.history(row.name())).map(PortEvent::of).toList() : List.of(),
+                tab.equals("events") ? ports.port(row.name()).getHistory().stream().map(PortEvent::of).toList()
+                        : List.of(),
                 settings, servers, onServers, waiting,
                 row.port().isSubscriber() ? ports.subscriptionName(row.name()) : Optional.empty());
     }

@@ -25,7 +25,6 @@ import io.github.backstop.port.status.StatusDetails.Trait;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.time.Instant;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.NoSuchElementException;
@@ -175,7 +174,7 @@ public class PortRows {
         if (!port.details().has(Trait.MESSAGE_GONE)) {
             return "";
         }
-        return Arrays.stream(ports.history(port.name())).map(PortEvent::of)
+        return ports.port(port.name()).getHistory().stream().map(PortEvent::of)
                 .filter(event -> event.code().equals(MESSAGE_HANDLED)
                         && event.messageId().startsWith(port.lastFailedMessageId())
                         && !event.at().isBefore(Instant.parse(port.stateSince())))

@@ -86,7 +86,7 @@ public final class ManagedDeadLetters implements DeadLetterQueueMXBean {
         Pattern pattern = RedriveOrder.of(filter, "", 0, 0, true).filter();
         Predicate<Letter> wanted = letter -> letter.header().isPresent() && pattern.matches(letter.facts());
         return on((manager, queue) -> OperatorQueue.list(manager, queue, seen -> wanted.test(Letter.of(seen)), most))
-                .stream().map(listed -> OpenDeadLetter.of(Letter.of(listed.message()), listed.id()))
+                .stream().map(listed -> LetterListing.describe(Letter.of(listed.message()), listed.id()))
                 .toArray(OpenDeadLetter[]::new);
     }
 
@@ -125,7 +125,7 @@ public final class ManagedDeadLetters implements DeadLetterQueueMXBean {
     public OpenSelection selectForRedrive(String filter, int most) {
         Limits.requireCount(most);
         RedriveOrder order = RedriveOrder.of(filter, "", most, 0, true);
-        return on((manager, queue) -> OpenSelection.read(manager, queue, order));
+        return on((manager, queue) -> LetterListing.select(manager, queue, order));
     }
 
     @Override

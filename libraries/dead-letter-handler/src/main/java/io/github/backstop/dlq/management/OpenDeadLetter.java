@@ -1,21 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.dlq.management;
 
-import com.ibm.mq.MQMessage;
-import com.ibm.mq.constants.CMQC;
-import io.github.backstop.dlq.Letter;
-import io.github.backstop.dlq.Reasons;
-import io.github.backstop.formats.DeadLetterHeader;
-import java.time.DateTimeException;
-import java.time.LocalDateTime;
-import java.time.ZoneOffset;
-import java.time.format.DateTimeFormatter;
 import javax.management.ConstructorParameters;
 
 /** A message with an MQDLH, without its body; composite data for JMX. */
 public final class OpenDeadLetter {
-    private static final DateTimeFormatter PUT = DateTimeFormatter.ofPattern("uuuuMMddHHmmssSS");
-
     private final String messageId;
     private final String reason;
     private final String reasonInWords;
@@ -44,26 +33,6 @@ public final class OpenDeadLetter {
         this.length = length;
         this.persistent = persistent;
         this.backoutCount = backoutCount;
-    }
-
-    /** Of a message with an MQDLH. */
-    static OpenDeadLetter of(Letter letter, String name) {
-        DeadLetterHeader dead = letter.header().orElseThrow();
-        MQMessage descriptor = letter.descriptor();
-        return new OpenDeadLetter(name, Reasons.describe(dead.reason()),
-                Reasons.inWords(dead.reason()), dead.destinationQueue().strip(),
-                dead.destinationQueueManager().strip(), putTime(dead), dead.putApplName().strip(),
-                dead.format().strip(), Math.max(descriptor.getTotalMessageLength(), letter.data().length)
-                        - DeadLetterHeader.LENGTH, descriptor.persistence != CMQC.MQPER_NOT_PERSISTENT,
-                descriptor.backoutCount);
-    }
-
-    private static String putTime(DeadLetterHeader dead) {
-        try {
-            return LocalDateTime.parse(dead.putDate() + dead.putTime(), PUT).toInstant(ZoneOffset.UTC).toString();
-        } catch (DateTimeException written) {
-            return ""; // an application may write anything there
-        }
     }
 
     public String getMessageId() {

@@ -82,7 +82,7 @@ final class CommandRunner {
         for (String port : held) {
             if (released.add(port)) {
                 inTurn(port, () -> attempt(() -> {
-                    ports.liftFleetStop(port, "Backstop (the stop of all servers was lifted)");
+                    ports.port(port).liftFleetStop("Backstop (the stop of all servers was lifted)");
                     return CommandEffect.of(ports.view(port));
                 }));
             }
@@ -105,7 +105,7 @@ final class CommandRunner {
             if (!command.isFleetStop()) {
                 return command.verb().run(ports, command.port(), command.operator());
             }
-            ports.stopWithFleet(command.port(), command.operator());
+            ports.port(command.port()).stopWithFleet(command.operator());
             return CommandEffect.of(ports.view(command.port()));
         });
     }

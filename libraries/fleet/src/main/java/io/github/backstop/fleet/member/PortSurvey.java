@@ -2,13 +2,16 @@
 package io.github.backstop.fleet.member;
 
 import io.github.backstop.fleet.ports.NoSuchPortException;
-import io.github.backstop.fleet.ports.PortCall;
+import io.github.backstop.fleet.ports.PortBean;
 import io.github.backstop.fleet.ports.PortQuestion;
 import io.github.backstop.fleet.ports.PortRefusedException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeoutException;
 import javax.management.JMException;
@@ -39,8 +42,7 @@ public final class PortSurvey {
 
     /** @param lane is the same for questions that may hang for one reason, such as a silent channel */
     public <T> Answer<T> ask(FleetServer server, String port, String lane, PortQuestion<T> question) {
-        Object[] request = (Object[]) PortCall.on(question.type(), port,
-                name -> new MBeanCall(question.method(), name, question.arguments()).request());
+        Object[] request = callOf(question, port).request();
         servers.putIfAbsent(server.id(), server);
         CompletableFuture<Object[]> reply = batches.computeIfAbsent(server.id(), id -> new CallBatch())
                 .add(lane, request);
@@ -48,8 +50,21 @@ public final class PortSurvey {
             if (!reply.isDone()) {
                 throw new TimeoutException();
             }
-            return question.reader().apply(PortCall.on(question.type(), port, name -> MBeanCall.result(reply.join())));
+            return question.ask(PortBean.serverOf((proxy, method, arguments) -> MBeanCall.result(reply.join())), port);
         };
+    }
+
+    private static MBeanCall callOf(PortQuestion<?> question, String port) {
+        List<MBeanCall> made = new ArrayList<>();
+        try {
+            question.ask(PortBean.serverOf((proxy, method, arguments) -> {
+                made.add(MBeanCall.of(method.getName(), arguments).orElseThrow());
+                throw new CancellationException();
+            }), port);
+        } catch (CancellationException noted) {
+            // There is no reply to read yet.
+        }
+        return made.get(0);
     }
 
     /** Returns when all have answered, or after that time. */

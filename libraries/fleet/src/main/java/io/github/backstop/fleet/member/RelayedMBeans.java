@@ -3,14 +3,13 @@ package io.github.backstop.fleet.member;
 
 import io.github.backstop.fleet.journal.JournalUnavailableException;
 import io.github.backstop.fleet.journal.SharedDatabase;
-import io.github.backstop.fleet.ports.PortCall;
+import io.github.backstop.fleet.ports.PortBean;
 import io.github.backstop.fleet.ports.PortRefusedException;
 import io.github.backstop.fleet.queues.PortDirectory;
 import io.github.backstop.port.status.PortStatus;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
-import java.lang.reflect.Proxy;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -41,8 +40,7 @@ final class RelayedMBeans implements InvocationHandler {
 
     static MBeanServer of(String self, MBeanServer jmx, SharedDatabase database, FleetMember member,
             Optional<FleetServer> chosen) {
-        return (MBeanServer) Proxy.newProxyInstance(RelayedMBeans.class.getClassLoader(),
-                new Class<?>[] {MBeanServer.class}, new RelayedMBeans(self, jmx, database, member, chosen));
+        return PortBean.serverOf(new RelayedMBeans(self, jmx, database, member, chosen));
     }
 
     @Override
@@ -83,7 +81,7 @@ final class RelayedMBeans implements InvocationHandler {
     }
 
     private boolean isOwn(String port) {
-        return (Boolean) PortCall.on("ListenerPort", port, jmx::isRegistered);
+        return jmx.isRegistered(PortBean.PORT.name(port));
     }
 
     private Optional<CallRows.Callee> callee(String port) {

@@ -1,13 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.fleet.member;
 
+import io.github.backstop.fleet.ports.PortBean;
+import io.github.backstop.fleet.ports.PortRefusedException;
+import io.github.backstop.port.management.ReleaseMXBean;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import javax.management.JMException;
 import javax.management.MBeanServer;
 import javax.management.ObjectName;
 
@@ -25,6 +27,7 @@ public record Releases(String adapter, String console, String client) {
             Comparator.comparing(Releases::numbers, Arrays::compare).thenComparing(Comparator.naturalOrder());
     private static final Pattern NUMBER = Pattern.compile("\\d{1,9}");
     private static final String SEPARATOR = ", ";
+    private static final ObjectName ADAPTERS = PortBean.objectName("io.github.backstop:type=Release,*");
 
     /** The columns are empty in a row from before 0.6.0. */
     static Releases stored(String adapter, String console, String client) {
@@ -35,11 +38,12 @@ public record Releases(String adapter, String console, String client) {
         Set<String> adapters = new TreeSet<>(ORDER);
         Set<String> clients = new TreeSet<>(ORDER);
         try {
-            for (ObjectName name : jmx.queryNames(new ObjectName("io.github.backstop:type=Release,*"), null)) {
-                adapters.add((String) jmx.getAttribute(name, "Adapter"));
-                clients.add((String) jmx.getAttribute(name, "Client"));
+            for (ObjectName name : jmx.queryNames(ADAPTERS, null)) {
+                ReleaseMXBean adapter = PortBean.proxy(jmx, name, ReleaseMXBean.class, PortRefusedException::new);
+                adapters.add(adapter.getAdapter());
+                clients.add(adapter.getClient());
             }
-        } catch (JMException undeployedMeanwhile) {
+        } catch (PortRefusedException undeployedMeanwhile) {
             return new Releases(UNKNOWN, console, UNKNOWN);
         }
         return new Releases(joined(adapters), console, joined(clients));

@@ -19,7 +19,8 @@ public record RollingApply(Fleet fleet, String port, String operator) {
 
     /** @param server a name or an id */
     public String on(String server) {
-        return port + " on " + server + ": " + fleet.portsOf(Optional.of(server), port).apply(port, operator);
+        return port + " on " + server + ": "
+                + fleet.portsOf(Optional.of(server), port).port(port).applySettings(operator);
     }
 
     /** @throws PortRefusedException at the first server that fails, with what has been done until then */
@@ -40,7 +41,7 @@ public record RollingApply(Fleet fleet, String port, String operator) {
         for (int i = 0; i < present.size(); i++) {
             String subject = port + (all.size() == 1 ? "" : " on " + present.get(i).name()) + ": ";
             try {
-                report.add(subject + fleet.portsOn(present.get(i)).apply(port, operator));
+                report.add(subject + fleet.portsOn(present.get(i)).port(port).applySettings(operator));
             } catch (PortRefusedException | NoSuchPortException | JournalUnavailableException failed) {
                 report.add(subject + (failed instanceof NoSuchPortException ? "It is no longer deployed."
                         : failed.getMessage()));

@@ -2,10 +2,7 @@
 package io.github.backstop.fleet.ports;
 
 import java.util.Set;
-import javax.management.JMException;
 import javax.management.MBeanServer;
-import javax.management.ObjectName;
-import javax.management.RuntimeMBeanException;
 
 /** Asks ports for current queue depths on behalf of a page, which must not hang on a silent network. */
 final class DepthRefresh {
@@ -16,15 +13,15 @@ final class DepthRefresh {
     private DepthRefresh() { }
 
     /** A port counts the wait from the start of its poll, so starting all polls first bounds the total. */
-    static void run(MBeanServer server, Set<ObjectName> ports) {
+    static void run(MBeanServer server, Set<String> ports) {
         ports.forEach(port -> refresh(server, port, MAX_AGE_MILLIS, 0));
         ports.forEach(port -> refresh(server, port, Long.MAX_VALUE, WAIT_MILLIS));
     }
 
-    static void refresh(MBeanServer server, ObjectName port, long maxAge, long wait) {
+    static void refresh(MBeanServer server, String port, long maxAge, long wait) {
         try {
-            server.invoke(port, "refreshWatchedQueues", new Object[] {maxAge, wait}, new String[] {"long", "long"});
-        } catch (JMException | RuntimeMBeanException withoutAdapterOrOlder) {
+            PortBean.PORT.proxy(server, port).refreshWatchedQueues(maxAge, wait);
+        } catch (NoSuchPortException | PortRefusedException withoutAdapter) {
             // the depths of its last scheduled poll will do
         }
     }

@@ -4,12 +4,7 @@ package io.github.backstop.fleet.ports;
 import io.github.backstop.fleet.text.ShortText;
 import java.util.List;
 import java.util.function.Function;
-import java.util.stream.Stream;
-import javax.management.InstanceNotFoundException;
-import javax.management.JMException;
 import javax.management.MBeanServer;
-import javax.management.ObjectName;
-import javax.management.openmbean.CompositeData;
 
 /**
  * One queue manager of a port that reads a whole group.
@@ -24,21 +19,19 @@ public record MemberView(String queueManager, String queueManagerId, String addr
 
     /** Empty for a port that reads one queue manager. */
     public static List<MemberView> of(MBeanServer server, String port) {
-        try {
-            ObjectName name = new ObjectName("io.github.backstop:type=Members,name=" + ObjectName.quote(port));
-            return !server.isRegistered(name) ? List.of()
-                    : Stream.of((CompositeData[]) server.getAttribute(name, "Members")).map(MemberView::of).toList();
-        } catch (InstanceNotFoundException undeployedMeanwhile) {
+        if (!server.isRegistered(PortBean.MEMBERS.name(port))) {
             return List.of();
-        } catch (JMException e) {
-            throw new IllegalStateException("cannot read the members of port " + port, e);
+        }
+        try {
+            return PortBean.MEMBERS.proxy(server, port).getMembers().stream().map(MemberView::cut).toList();
+        } catch (NoSuchPortException undeployedMeanwhile) {
+            return List.of();
         }
     }
 
-    private static MemberView of(CompositeData data) {
-        return new MemberView((String) data.get("queueManager"), (String) data.get("queueManagerId"),
-                (String) data.get("addresses"), (String) data.get("state"), ShortText.cut((String) data.get("problem")),
-                ShortText.cut((String) data.get("unanswered")), (Boolean) data.get("primary"));
+    private MemberView cut() {
+        return new MemberView(queueManager, queueManagerId, addresses, state, ShortText.cut(problem),
+                ShortText.cut(unanswered), primary);
     }
 
     /** Says of each member that gave no answer that a list of messages, which has just been read, leaves it out. */

@@ -2,6 +2,8 @@
 package io.github.backstop.fleet.ports;
 
 import io.github.backstop.fleet.text.ShortText;
+import io.github.backstop.port.management.ListenerPortMXBean;
+import io.github.backstop.port.management.OpenQueueSample;
 import io.github.backstop.port.status.Condition;
 import io.github.backstop.port.status.FailingMessages;
 import io.github.backstop.port.status.Fault;
@@ -16,13 +18,20 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import javax.management.Attribute;
 import javax.management.AttributeList;
+import javax.management.JMException;
+import javax.management.JMRuntimeException;
+import javax.management.MBeanServer;
 import javax.management.openmbean.CompositeData;
 import javax.management.openmbean.TabularData;
 
-/** A port's attributes as JMX hands them over. It leaves out those whose getter fails, and the rest is still shown. */
+/**
+ * Many attributes of a port from one call, where a proxy would make one call for each. JMX leaves out those whose
+ * getter fails, and the rest is still shown.
+ */
 final class PortAttributes {
 
     static final String[] NAMES = {"Status", "FailingCount", "FirstMove",
@@ -39,17 +48,23 @@ final class PortAttributes {
             "ProcessingTimes");
     static final String[] PERIODIC = Stream.of(NAMES).filter(name -> !NOT_PERIODIC.contains(name))
             .toArray(String[]::new);
+    static final String[] WAITING = {"Status", "WaitingCauses", "WaitingMessages", "WaitingGroups"};
+    static final String[] QUEUES = {"Name", "Destination", "WatchedQueues"};
     private static final String ORDER_KEY = "keepOrder";
 
     private final Map<String, Object> values = new HashMap<>();
 
     PortAttributes(AttributeList attributes) {
-        add(attributes);
-    }
-
-    void add(AttributeList attributes) {
         for (Attribute attribute : attributes.asList()) {
             values.put(attribute.getName(), attribute.getValue());
+        }
+    }
+
+    static PortAttributes read(MBeanServer server, String port, String[] names) {
+        try {
+            return new PortAttributes(server.getAttributes(PortBean.PORT.name(port), names));
+        } catch (JMException | JMRuntimeException e) {
+            throw PortBean.failure(port, e);
         }
     }
 
@@ -104,14 +119,17 @@ final class PortAttributes {
     }
 
     WaitingList waitingList() {
-        WaitingCounts byClass = WaitingCounts.of(counts("WaitingCauses"));
-        return new WaitingList(byClass,
-                values.get("WaitingMessages") instanceof CompositeData[] rows
-                        ? Stream.of(rows).map(WaitingMessage::of).toList() : List.of(),
+        return new WaitingList(WaitingCounts.of(counts("WaitingCauses")),
+                list(ListenerPortMXBean::getWaitingMessages, WaitingMessage::of),
                 Set.of(State.STOPPING, State.STOPPED).contains(status().state()),
-                status().condition() == Condition.PAUSED,
-                values.get("WaitingGroups") instanceof CompositeData[] groups
-                        ? Stream.of(groups).map(WaitingGroup::of).toList() : List.of());
+                status().condition() == Condition.PAUSED, list(ListenerPortMXBean::getWaitingGroups, WaitingGroup::of));
+    }
+
+    /** Has a proxy convert what was read, without another call of the port. */
+    private <T, R> List<R> list(Function<ListenerPortMXBean, List<T>> getter, Function<T, R> view) {
+        MBeanServer read = PortBean.serverOf((self, getAttribute, arguments) -> values.get((String) arguments[1]));
+        List<T> rows = getter.apply(PortBean.PORT.proxy(read, whole("Name")));
+        return rows == null ? List.of() : rows.stream().map(view).toList();
     }
 
     String text(String name) {
@@ -135,7 +153,7 @@ final class PortAttributes {
     /** Empty for a port that does not watch them. */
     List<QueueSignal> queues() {
         return values.get("WatchedQueues") instanceof CompositeData[] queues
-                ? Stream.of(queues).map(QueueSignal::of).toList() : List.of();
+                ? Stream.of(queues).map(OpenQueueSample::from).map(QueueSignal::of).toList() : List.of();
     }
 
     /** Empty for a port that does not count them. */

@@ -16,10 +16,10 @@ public enum PortCommand {
     /** Carries it out on this server. */
     public CommandEffect run(Ports ports, String port, String operator) {
         if (this == STOP) {
-            ports.stop(port, operator);
+            ports.port(port).stop(operator);
         } else {
             PortView before = ports.view(port);
-            ports.start(port, operator);
+            ports.port(port).start(operator);
             awaitFirstDelivery(ports, before);
         }
         PortView view = ports.view(port);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.fleet.ports;
 
+import io.github.backstop.port.management.ListenerPortMXBean;
 import io.github.backstop.port.management.OpenForecast;
 import io.github.backstop.port.management.SavedSettings;
 import java.time.Duration;
@@ -17,7 +18,9 @@ public record PortConfiguration(Optional<OpenForecast> onFailure, Optional<Saved
     /** @param maxAge of the queue manager's answer; a newer one costs a connection */
     public static PortConfiguration of(Ports ports, String port, Duration maxAge) {
         try {
-            return new PortConfiguration(Optional.of(ports.forecast(port, maxAge)), Optional.of(ports.saved(port)));
+            ListenerPortMXBean asked = ports.port(port);
+            return new PortConfiguration(Optional.of(asked.forecast(maxAge.toMillis())),
+                    Optional.of(asked.savedSettings()));
         } catch (PortRefusedException | NoSuchPortException silent) {
             return UNKNOWN;
         }

@@ -5,90 +5,74 @@ import io.github.backstop.port.check.ChannelLimits;
 import io.github.backstop.port.check.ChannelUse;
 import io.github.backstop.port.check.Finding;
 import io.github.backstop.port.check.ServerReport;
+import io.github.backstop.port.management.CheckMXBean;
+import io.github.backstop.port.management.ListenerPortMXBean;
+import io.github.backstop.port.management.OpenSetting;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
-import javax.management.AttributeList;
 import javax.management.MBeanServer;
-import javax.management.openmbean.CompositeData;
 
-/**
- * What a survey asks of one of a port's MXBeans, and how to read the answer.
- *
- * @param type      of the MXBean
- * @param method    of {@link MBeanServer}
- * @param arguments those after the MXBean's name
- */
-public record PortQuestion<T>(String type, String method, List<Object> arguments, Function<Object, T> reader) {
-    private static final String CHECK = "Check";
-    private static final String PORT = "ListenerPort";
+/** What a survey asks of a port, and how to read the answer. */
+@FunctionalInterface
+public interface PortQuestion<T> {
 
-    public static PortQuestion<String> adapterId() {
-        return new PortQuestion<>(CHECK, "getAttribute", List.of("AdapterId"), String.class::cast);
+    /** Makes exactly one call. The survey asks twice: to learn the call, and to have its reply read. */
+    T ask(MBeanServer server, String port);
+
+    static PortQuestion<String> adapterId() {
+        return of(PortBean.CHECK, CheckMXBean::getAdapterId);
     }
 
     /** Waits for the queue manager. */
-    public static PortQuestion<List<Finding>> portFindings() {
-        return check("checkPort", PortQuestion::findings);
+    static PortQuestion<List<Finding>> portFindings() {
+        return of(PortBean.CHECK, check -> Arrays.stream(check.checkPort()).map(Finding::ofRow).toList());
     }
 
     /** Waits for the databases. The ports must have the adapter of the one that is asked. */
-    public static PortQuestion<ServerReport> serverReport(List<String> ports) {
-        Object[] values = {ports.toArray(String[]::new)};
-        String[] signature = {String[].class.getName()};
-        return new PortQuestion<>(CHECK, "invoke", List.of("checkServer", values, signature),
-                rows -> ServerReport.ofRows((String[][]) rows));
+    static PortQuestion<ServerReport> serverReport(List<String> ports) {
+        return of(PortBean.CHECK, check -> ServerReport.ofRows(check.checkServer(ports.toArray(String[]::new))));
     }
 
     /** Empty if the port connects through no channel of its own. */
-    public static PortQuestion<Optional<ChannelUse>> channelUse() {
-        return check("channelUse", answer -> row(answer).map(ChannelUse::ofRow));
+    static PortQuestion<Optional<ChannelUse>> channelUse() {
+        return of(PortBean.CHECK,
+                check -> Optional.of(check.channelUse()).filter(row -> row.length > 0).map(ChannelUse::ofRow));
     }
 
     /** Waits for the queue manager. */
-    public static PortQuestion<ChannelLimits> channelLimits() {
-        return check("channelLimits", answer -> ChannelLimits.ofRow((String[]) answer));
+    static PortQuestion<ChannelLimits> channelLimits() {
+        return of(PortBean.CHECK, check -> ChannelLimits.ofRow(check.channelLimits()));
     }
 
-    /** As {@link Ports#settings}. */
-    public static PortQuestion<CompositeData[]> settings() {
-        return new PortQuestion<>(PORT, "getAttribute", List.of("SettingsInForce"), CompositeData[].class::cast);
+    static PortQuestion<List<OpenSetting>> settings() {
+        return of(PortBean.PORT, ListenerPortMXBean::getSettingsInForce);
     }
 
     /** Waits briefly for a poll of the port's queues. */
-    public static PortQuestion<Void> poll() {
-        Object[] values = {DepthRefresh.MAX_AGE_MILLIS, DepthRefresh.WAIT_MILLIS};
-        String[] signature = {"long", "long"};
-        return new PortQuestion<>(PORT, "invoke", List.of("refreshWatchedQueues", values, signature), Void.class::cast);
-    }
-
-    /** Gives the port with only its name, its destination and its queues as of the last poll. */
-    public static PortQuestion<PortSignals> queues() {
-        Object names = new String[] {"Name", "Destination", "WatchedQueues"};
-        return new PortQuestion<>(PORT, "getAttributes", List.of(names), answer -> {
-            PortAttributes port = new PortAttributes((AttributeList) answer);
-            return new PortSignals(port.view(), Map.of(), Map.of(), null, port.queues());
+    static PortQuestion<Void> poll() {
+        return of(PortBean.PORT, port -> {
+            port.refreshWatchedQueues(DepthRefresh.MAX_AGE_MILLIS, DepthRefresh.WAIT_MILLIS);
+            return null;
         });
     }
 
+    /** Gives the port with only its name, its destination and its queues as of the last poll. */
+    static PortQuestion<PortSignals> queues() {
+        return (server, name) -> {
+            PortAttributes port = PortAttributes.read(server, name, PortAttributes.QUEUES);
+            return new PortSignals(port.view(), Map.of(), Map.of(), null, port.queues());
+        };
+    }
+
     /** Makes the port forget a message, and gives whether it knew it. */
-    public static PortQuestion<Boolean> erase(String messageId) {
-        Object[] values = {messageId};
-        String[] signature = {String.class.getName()};
-        return new PortQuestion<>(PORT, "invoke", List.of("eraseMessage", values, signature), Boolean.class::cast);
+    static PortQuestion<Boolean> erase(String messageId) {
+        return of(PortBean.PORT, port -> port.eraseMessage(messageId));
     }
 
-    private static <T> PortQuestion<T> check(String operation, Function<Object, T> reader) {
-        return new PortQuestion<>(CHECK, "invoke", List.of(operation, new Object[0], new String[0]), reader);
-    }
-
-    private static List<Finding> findings(Object rows) {
-        return Arrays.stream((String[][]) rows).map(Finding::ofRow).toList();
-    }
-
-    private static Optional<String[]> row(Object answer) {
-        return Optional.of((String[]) answer).filter(row -> row.length > 0);
+    private static <B, T> PortQuestion<T> of(PortBean<B> bean, Function<B, T> call) {
+        return (server, port) -> call.apply(bean.proxy(server, port));
     }
 }

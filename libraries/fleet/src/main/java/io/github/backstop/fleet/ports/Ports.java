@@ -6,8 +6,10 @@ import io.github.backstop.platform.recovery.AwaitedResource;
 import io.github.backstop.platform.recovery.Orphans;
 import io.github.backstop.platform.recovery.PartialCommits;
 import io.github.backstop.platform.recovery.RecoveryWait;
-import io.github.backstop.port.management.OpenForecast;
-import io.github.backstop.port.management.SavedSettings;
+import io.github.backstop.port.management.ListenerPortMXBean;
+import io.github.backstop.port.management.MessageFailure;
+import io.github.backstop.port.management.OpenMessageContent;
+import io.github.backstop.port.management.OpenSetting;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.time.Instant;
@@ -20,13 +22,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
-import javax.management.InstanceNotFoundException;
-import javax.management.JMException;
 import javax.management.MBeanServer;
-import javax.management.MalformedObjectNameException;
-import javax.management.ObjectName;
-import javax.management.openmbean.CompositeData;
 
 /**
  * The listener ports of this server, read from their MXBeans. No class is shared with the resource adapter. All methods
@@ -35,18 +31,12 @@ import javax.management.openmbean.CompositeData;
  */
 public final class Ports {
 
-    private static final String DOMAIN_AND_TYPE = "io.github.backstop:type=ListenerPort,";
-    private static final String TEXT = String.class.getName();
     private static final Map<String, String> NEUTRAL_SOURCES =
             Map.of("resource adapter", "all ports", "activation spec", "this port");
     private static final LogMessage UNREADABLE = LogMessage.ofConsole("BSTP0255W",
             "console: the port %s could not be read and is not shown (%s); deploy both parts from one release");
 
     private final MBeanServer server;
-
-    private interface AttributeSource {
-        PortAttributes of(ObjectName port) throws JMException;
-    }
 
     public Ports(MBeanServer server) {
         this.server = server;
@@ -79,15 +69,17 @@ public final class Ports {
 
     /** Returns the names of this server's ports, without reading them. */
     public Set<String> names() {
-        return server.queryNames(PortCall.anyOf("ListenerPort"), null).stream()
-                .map(port -> port.getKeyProperty("name")).filter(name -> name.startsWith("\"")).map(ObjectName::unquote)
-                .collect(Collectors.toSet());
+        return PortBean.PORT.ports(server);
+    }
+
+    /** Returns the way to call a port. Whether it exists shows only at a call. */
+    public ListenerPortMXBean port(String portName) {
+        return PortBean.PORT.proxy(server, portName);
     }
 
     /** Reads all ports now, and gives the reading that time. */
     public PortsReading readAt(Instant now) {
-        return new PortsReading(read(server.queryNames(name("*"), null), this::periodicAttributes, this::signalsOf,
-                PortSignals::view), now);
+        return new PortsReading(read(names(), PortAttributes.PERIODIC, this::signalsOf, PortSignals::view), now);
     }
 
     /** Reads those of these ports that this server has. */
@@ -95,20 +87,18 @@ public final class Ports {
         return read(own(portNames), PortAttributes::view, Function.identity());
     }
 
-    /** A query is never relayed to another server. */
-    private Set<ObjectName> own(Collection<String> portNames) {
-        return portNames.stream().map(port -> name("name=" + ObjectName.quote(port)))
-                .flatMap(name -> server.queryNames(name, null).stream()).collect(Collectors.toSet());
+    private Set<String> own(Collection<String> portNames) {
+        return portNames.stream().filter(port -> PortBean.PORT.isOwn(server, port)).collect(Collectors.toSet());
     }
 
     /** Every port, by name. */
     public List<PortView> list() {
-        return read(server.queryNames(name("*"), null), PortAttributes::view, Function.identity());
+        return read(names(), PortAttributes::view, Function.identity());
     }
 
     /** The same, for who watches them. */
     public List<PortSignals> signals() {
-        return signals(server.queryNames(name("*"), null));
+        return signals(names());
     }
 
     /** The same for one port. */
@@ -116,7 +106,7 @@ public final class Ports {
         return signals(own(List.of(portName))).stream().findFirst();
     }
 
-    private List<PortSignals> signals(Set<ObjectName> names) {
+    private List<PortSignals> signals(Set<String> names) {
         return read(names, this::signalsOf, PortSignals::view);
     }
 
@@ -127,10 +117,6 @@ public final class Ports {
                 attributes.queues(), MemberView.of(server, view.name()));
     }
 
-    private PortAttributes periodicAttributes(ObjectName port) throws JMException {
-        return new PortAttributes(server.getAttributes(port, PortAttributes.PERIODIC));
-    }
-
     /** Empty unless the port reads a whole queue manager group. */
     public List<MemberView> members(String port) {
         return MemberView.of(server, port);
@@ -138,13 +124,13 @@ public final class Ports {
 
     /** As {@link #signals}, with current queue depths if the queue managers answer promptly. */
     public List<PortSignals> withQueues() {
-        DepthRefresh.run(server, server.queryNames(name("*"), null));
+        DepthRefresh.run(server, names());
         return signals();
     }
 
     /** The same for one port. */
     public PortSignals withQueues(String portName) {
-        Set<ObjectName> port = Set.of(name("name=" + ObjectName.quote(portName)));
+        Set<String> port = Set.of(portName);
         DepthRefresh.run(server, port);
         return signals(port).stream().findFirst().orElseThrow(() -> new NoSuchPortException(portName));
     }
@@ -157,7 +143,7 @@ public final class Ports {
 
     /** Starts a poll of the port's queues if the last is older, and does not wait for it. */
     public void pollQueues(String portName, Duration maxAge) {
-        DepthRefresh.refresh(server, name("name=" + ObjectName.quote(portName)), maxAge.toMillis(), 0);
+        DepthRefresh.refresh(server, portName, maxAge.toMillis(), 0);
     }
 
     /** Returns whether the port takes only some of its queue's messages. */
@@ -171,31 +157,31 @@ public final class Ports {
 
     private Optional<String> setting(String portName, String name) {
         try {
-            return Stream.of(settings(portName)).filter(setting -> name.equals(setting.get("name")))
-                    .map(setting -> String.valueOf(setting.get("value"))).filter(value -> !value.isBlank()).findFirst();
+            return port(portName).getSettingsInForce().stream().filter(setting -> name.equals(setting.getName()))
+                    .map(OpenSetting::getValue).filter(value -> !value.isBlank()).findFirst();
         } catch (NoSuchPortException | PortRefusedException undeployed) {
             return Optional.empty();
         }
     }
 
     private Instant failingSince(PortView view) {
-        Object times = failure(view.name(), view.lastFailedMessageId()).map(known -> known.get("times")).orElse(null);
-        return times instanceof String[] all && all.length > 0 ? Instant.parse(all[0]) : null;
+        return failure(view.name(), view.lastFailedMessageId()).flatMap(known -> known.getTimes().stream().findFirst())
+                .map(Instant::parse).orElse(null);
     }
 
-    private <T> List<T> read(Set<ObjectName> names, Function<PortAttributes, T> reading, Function<T, PortView> view) {
-        return read(names, name -> new PortAttributes(server.getAttributes(name, PortAttributes.NAMES)), reading, view);
+    private <T> List<T> read(Set<String> names, Function<PortAttributes, T> reading, Function<T, PortView> view) {
+        return read(names, PortAttributes.NAMES, reading, view);
     }
 
-    private <T> List<T> read(Set<ObjectName> names, AttributeSource source, Function<PortAttributes, T> reading,
+    private <T> List<T> read(Set<String> names, String[] attributes, Function<PortAttributes, T> reading,
             Function<T, PortView> view) {
         List<T> views = new ArrayList<>();
-        for (ObjectName name : names) {
+        for (String name : names) {
             try {
-                views.add(reading.apply(source.of(name)));
-            } catch (InstanceNotFoundException undeployedMeanwhile) {
+                views.add(reading.apply(PortAttributes.read(server, name, attributes)));
+            } catch (NoSuchPortException undeployedMeanwhile) {
                 // it is no port of this server any more
-            } catch (JMException | RuntimeException unreadable) {
+            } catch (RuntimeException unreadable) {
                 UNREADABLE.log(name, unreadable);
             }
         }
@@ -209,63 +195,12 @@ public final class Ports {
 
     /** As {@link #view}, but it also reaches a port that only other servers have. */
     public Optional<PortView> find(String portName) {
-        return read(Set.of(name("name=" + ObjectName.quote(portName))), PortAttributes::view, Function.identity())
+        return read(Set.of(portName), PortAttributes::view, Function.identity())
                 .stream().findFirst();
     }
 
-    public void start(String portName, String operator) {
-        invoke(portName, "start", new Object[] {operator}, TEXT);
-    }
-
-    public void stop(String portName, String operator) {
-        invoke(portName, "stop", new Object[] {operator}, TEXT);
-    }
-
-    public void stopWithFleet(String portName, String operator) {
-        invoke(portName, "stopWithFleet", new Object[] {operator}, TEXT);
-    }
-
-    public void liftFleetStop(String portName, String operator) {
-        invoke(portName, "liftFleetStop", new Object[] {operator}, TEXT);
-    }
-
-    /** On each server that was stopped with this one. */
-    public void startEverywhere(String portName, String operator) {
-        invoke(portName, "startEverywhere", new Object[] {operator}, TEXT);
-    }
-
-    /** On each server that stops with this one. */
-    public void stopEverywhere(String portName, String operator) {
-        invoke(portName, "stopEverywhere", new Object[] {operator}, TEXT);
-    }
-
-    /** @param maxAge of what the queue manager has said */
-    public OpenForecast forecast(String portName, Duration maxAge) {
-        return OpenForecast.from(
-                (CompositeData) invoke(portName, "forecast", new Object[] {maxAge.toMillis()}, "long"));
-    }
-
-    public SavedSettings saved(String portName) {
-        return SavedSettings.from((CompositeData) invoke(portName, "savedSettings", new Object[0]));
-    }
-
-    /** Puts the saved settings in force, and returns what was done. Waits for deliveries and the queue manager. */
-    public String apply(String portName, String operator) {
-        return (String) invoke(portName, "applySettings", new Object[] {operator}, TEXT);
-    }
-
-    /** Ends the wait of a paused port. */
-    public void tryNow(String portName, String operator) {
-        invoke(portName, "tryNow", new Object[] {operator}, TEXT);
-    }
-
-    /** Resumes a paused port, whose failures then count against their messages. */
-    public void dismissOutage(String portName, String operator) {
-        invoke(portName, "dismissOutage", new Object[] {operator}, TEXT);
-    }
-
     public WaitingList waiting(String portName) {
-        return WaitingList.read(server, portName);
+        return PortAttributes.read(server, portName, PortAttributes.WAITING).waitingList();
     }
 
     /** The same, but lists only what {@link #findWaiting} finds. */
@@ -281,85 +216,33 @@ public final class Ports {
      * @param inCause whether the user may search the exceptions' texts
      */
     public List<WaitingMessage> findWaiting(String portName, String cause, String text, boolean inCause) {
-        Object[] arguments = {cause.isEmpty() ? null : WaitingCounts.classOf(cause), text, inCause};
-        return Stream.of((CompositeData[]) invoke(portName, "findWaiting", arguments, TEXT, TEXT, "boolean"))
+        return port(portName).findWaiting(cause.isEmpty() ? null : WaitingCounts.classOf(cause), text, inCause).stream()
                 .map(WaitingMessage::of).toList();
     }
 
     /** Returns those that will be moved first. */
     public List<WaitingMessage> listWaiting(String portName, int most) {
-        return Stream.of((CompositeData[]) invoke(portName, "listWaiting", new Object[] {most}, "int"))
-                .map(WaitingMessage::of).toList();
+        return port(portName).listWaiting(most).stream().map(WaitingMessage::of).toList();
     }
 
     /** Has the port retry or move all with this cause that had failed by then, and returns their number. */
     public int endWaiting(String portName, String cause, Instant asOf, boolean move, String operator) {
-        Object[] arguments = {WaitingCounts.classOf(cause), asOf.toEpochMilli(), move, operator};
-        return (Integer) invoke(portName, "endWaiting", arguments, TEXT, "long", "boolean", TEXT);
-    }
-
-    public void removedElsewhere(String portName, String messageId) {
-        invoke(portName, "removedElsewhere", new Object[] {messageId}, TEXT);
-    }
-
-    public void retryWaiting(String portName, String messageId, String operator) {
-        invoke(portName, "retryWaiting", new Object[] {messageId, operator}, TEXT, TEXT);
-    }
-
-    public void moveWaiting(String portName, String messageId, String operator) {
-        invoke(portName, "moveWaiting", new Object[] {messageId, operator}, TEXT, TEXT);
+        return port(portName).endWaiting(WaitingCounts.classOf(cause), asOf.toEpochMilli(), move, operator);
     }
 
     /** Why a message failed; empty if the port does not know that it has. */
-    public Optional<CompositeData> failure(String portName, String messageId) {
-        return Optional.ofNullable((CompositeData) invoke(portName, "getFailure", new Object[] {messageId}, TEXT));
-    }
-
-    /** Name, value, source and meaning of each; those of the connection too. */
-    public CompositeData[] settings(String portName) {
-        return (CompositeData[]) attribute(portName, "SettingsInForce");
+    public Optional<MessageFailure> failure(String portName, String messageId) {
+        return Optional.ofNullable(port(portName).getFailure(messageId));
     }
 
     /** Returns a setting's source for readers. A console without ports of its own may serve Spring applications. */
     public String sourceLabel(String source) {
         String neutral = NEUTRAL_SOURCES.get(source);
-        return neutral != null && server.queryNames(name("*"), null).isEmpty() ? neutral : source;
-    }
-
-    /** The latest first. */
-    public CompositeData[] history(String portName) {
-        return (CompositeData[]) attribute(portName, "History");
-    }
-
-    public CompositeData[] messages(String portName, String place, int most) {
-        return (CompositeData[]) invoke(portName, "browseMessages", new Object[] {place, most}, TEXT, "int");
+        return neutral != null && names().isEmpty() ? neutral : source;
     }
 
     /** Empty if it is not there, or somebody works on it. */
-    public Optional<CompositeData> message(String portName, String place, String messageId, int longestBody) {
-        return Optional.ofNullable((CompositeData) invoke(portName, "readMessage",
-                new Object[] {place, messageId, longestBody}, TEXT, TEXT, "int"));
-    }
-
-    /** What was done, as a sentence. */
-    public String handle(String portName, String verb, String place, String messageId, String operator) {
-        return (String) invoke(portName, "handleMessage", new Object[] {verb, place, messageId, operator}, TEXT, TEXT,
-                TEXT, TEXT);
-    }
-
-    private Object attribute(String portName, String attribute) {
-        return PortCall.on("ListenerPort", portName, name -> server.getAttribute(name, attribute));
-    }
-
-    private Object invoke(String portName, String operation, Object[] arguments, String... signature) {
-        return PortCall.on("ListenerPort", portName, name -> server.invoke(name, operation, arguments, signature));
-    }
-
-    private static ObjectName name(String keys) {
-        try {
-            return new ObjectName(DOMAIN_AND_TYPE + keys);
-        } catch (MalformedObjectNameException impossible) {
-            throw new IllegalStateException(impossible);
-        }
+    public Optional<OpenMessageContent> message(String portName, String place, String messageId, int longestBody) {
+        return Optional.ofNullable(port(portName).readMessage(place, messageId, longestBody));
     }
 }

@@ -5,29 +5,23 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Stream;
-import javax.management.JMException;
 import javax.management.MBeanServer;
-import javax.management.ObjectName;
-import javax.management.RuntimeMBeanException;
-import javax.management.openmbean.CompositeData;
 
 /** What the adapter's queue watch has read for the ports of this server. */
 public record QueueReadings(Map<String, List<QueueSignal>> byPort) {
 
     /** @param refresh whether to ask for a poll, as the overview does */
     public static QueueReadings of(MBeanServer server, boolean refresh) {
-        Set<ObjectName> ports = server.queryNames(PortCall.anyOf("ListenerPort"), null);
+        Set<String> ports = PortBean.PORT.ports(server);
         if (refresh) {
             DepthRefresh.run(server, ports);
         }
         Map<String, List<QueueSignal>> byPort = new HashMap<>();
-        for (ObjectName port : ports) {
+        for (String port : ports) {
             try {
-                byPort.put(ObjectName.unquote(port.getKeyProperty("name")),
-                        Stream.of((CompositeData[]) server.getAttribute(port, "WatchedQueues")).map(QueueSignal::of)
-                                .filter(queue -> queue.sampledAt() != null).toList());
-            } catch (JMException | RuntimeMBeanException withoutAdapterOrOlder) {
+                byPort.put(port, PortBean.PORT.proxy(server, port).getWatchedQueues().stream().map(QueueSignal::of)
+                        .toList());
+            } catch (NoSuchPortException | PortRefusedException withoutAdapter) {
                 // its queues count as not watched
             }
         }

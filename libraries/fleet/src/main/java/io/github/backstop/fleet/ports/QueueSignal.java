@@ -1,12 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.fleet.ports;
 
+import io.github.backstop.port.management.OpenQueueSample;
 import io.github.backstop.port.status.QueueFill;
 import java.time.Instant;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
-import javax.management.openmbean.CompositeData;
 
 /**
  * One of a port's queues at its last poll.
@@ -25,13 +24,10 @@ public record QueueSignal(String place, String queue, String baseQueue, String q
                           long depth, boolean capped, Instant oldest, Instant sampledAt, long capacity,
                           Optional<Instant> firstExpiry) {
 
-    static QueueSignal of(CompositeData data) {
-        return new QueueSignal(text(data, "place"), text(data, "queue"),
-                text(data, "baseQueue"), text(data, "queueManager"),
-                text(data, "queueManagerId"), (Long) data.get("depth"), Boolean.parseBoolean(text(data, "capped")),
-                time(text(data, "oldestPutTime")), time(text(data, "sampledAt")),
-                (Long) data.get("capacity"),
-                Optional.ofNullable(time(text(data, "firstExpiry"))));
+    static QueueSignal of(OpenQueueSample sample) {
+        return new QueueSignal(sample.getPlace(), sample.getQueue(), sample.getBaseQueue(), sample.getQueueManager(),
+                sample.getQueueManagerId(), sample.getDepth(), sample.isCapped(), time(sample.getOldestPutTime()),
+                time(sample.getSampledAt()), sample.getCapacity(), Optional.ofNullable(time(sample.getFirstExpiry())));
     }
 
     public QueueFill fill() {
@@ -53,10 +49,6 @@ public record QueueSignal(String place, String queue, String baseQueue, String q
         return new QueueSignal(place, queue, baseQueue, "", "", depth + other.depth, capped || other.capped, older,
                 sampledAt, capacity < 0 || other.capacity < 0 ? -1 : capacity + other.capacity,
                 Stream.concat(firstExpiry.stream(), other.firstExpiry.stream()).min(Instant::compareTo));
-    }
-
-    private static String text(CompositeData data, String key) {
-        return Objects.toString(data.get(key), "");
     }
 
     private static Instant time(String text) {

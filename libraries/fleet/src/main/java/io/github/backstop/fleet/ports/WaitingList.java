@@ -4,8 +4,6 @@ package io.github.backstop.fleet.ports;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import javax.management.AttributeList;
-import javax.management.MBeanServer;
 
 /**
  * The messages that wait for a retry on one server's port.
@@ -21,7 +19,6 @@ public record WaitingList(WaitingCounts counts, List<WaitingMessage> first, bool
     public static final WaitingList EMPTY =
             new WaitingList(new WaitingCounts(Map.of()), List.of(), false, false, List.of());
 
-    private static final String[] ATTRIBUTES = {"Status", "WaitingCauses", "WaitingMessages", "WaitingGroups"};
 
     /** Returns whether the times of the moves mean anything. Otherwise they slide with the clock. */
     public boolean clocksRun() {
@@ -30,10 +27,5 @@ public record WaitingList(WaitingCounts counts, List<WaitingMessage> first, bool
 
     public Optional<WaitingGroup> group(String id) {
         return groups.stream().filter(group -> group.id().equals(id)).findFirst();
-    }
-
-    static WaitingList read(MBeanServer server, String port) {
-        return new PortAttributes((AttributeList) PortCall.on("ListenerPort", port,
-                name -> server.getAttributes(name, ATTRIBUTES))).waitingList();
     }
 }

@@ -3,37 +3,24 @@ package io.github.backstop.fleet.queues;
 
 import io.github.backstop.fleet.ports.MemberView;
 import io.github.backstop.fleet.ports.OtherPorts;
-import io.github.backstop.fleet.ports.PortCall;
+import io.github.backstop.fleet.ports.PortBean;
 import io.github.backstop.fleet.ports.PortRefusedException;
+import io.github.backstop.port.management.ListenerPortMXBean;
 import io.github.backstop.port.management.QueueAccessMXBean;
 import io.github.backstop.port.status.SubscriptionQueues;
-import java.io.IOException;
-import java.lang.reflect.InvocationHandler;
-import java.lang.reflect.Proxy;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NoSuchElementException;
 import javax.management.InstanceNotFoundException;
-import javax.management.JMException;
 import javax.management.MBeanServer;
-import javax.management.MBeanServerInvocationHandler;
-import javax.management.ObjectName;
+import javax.management.RuntimeMBeanException;
 
 /** Finds this server's ports in JMX, and opens sessions through them. */
 public final class PortDirectory {
-    private static final String PORT = "ListenerPort";
-    private static final String ACCESS = "QueueAccess";
-    private static final String MEMBERS = "Members";
-
     private final MBeanServer server;
     private final OtherPorts others;
     private final BorrowedPorts borrowed;
-
-    /** What is called of the adapter's interface of the same name. */
-    public interface MembersMXBean {
-        void refresh();
-    }
 
     public PortDirectory(MBeanServer server) {
         this(server, new OtherPorts() { });
@@ -55,13 +42,13 @@ public final class PortDirectory {
     }
 
     boolean isOwn(String port) {
-        return !server.queryNames(objectName(PORT, port), null).isEmpty();
+        return PortBean.PORT.isOwn(server, port);
     }
 
     /** Returns whether this server has the port, or another one that answers, or a port can stand in for it. */
     public boolean isReachable(String port) {
         try {
-            return server.isRegistered(objectName(PORT, port)) || others.standIns().containsKey(port);
+            return server.isRegistered(PortBean.PORT.name(port)) || others.standIns().containsKey(port);
         } catch (PortRefusedException silent) {
             return false;
         }
@@ -73,19 +60,18 @@ public final class PortDirectory {
     }
 
     public List<String> names() {
-        return server.queryNames(PortCall.anyOf(PORT), null).stream()
-                .map(name -> ObjectName.unquote(name.getKeyProperty("name"))).sorted().toList();
+        return List.copyOf(PortBean.PORT.ports(server));
     }
 
     public void requirePort(String port) {
-        if (!server.isRegistered(objectName(PORT, port))) {
+        if (!server.isRegistered(PortBean.PORT.name(port))) {
             throw new NoSuchElementException("This server has no port " + port + ".");
         }
     }
 
     public PortRoute route(String port) {
-        if (server.isRegistered(objectName(ACCESS, port))) {
-            QueueAccessMXBean access = proxy(ACCESS, port, QueueAccessMXBean.class);
+        if (server.isRegistered(PortBean.ACCESS.name(port))) {
+            QueueAccessMXBean access = proxy(PortBean.ACCESS, port);
             String queue = access.getInputQueue();
             SubscriptionQueues subscription = queue.isEmpty() ? access.getSubscription() : SubscriptionQueues.NONE;
             return new PortRoute(port, false, access.getConnection(), queue.isEmpty() ? subscription.queue() : queue,
@@ -93,11 +79,11 @@ public final class PortDirectory {
         }
         OtherPorts.StandIn standIn = isOwn(port) ? null : others.standIns().get(port);
         if (standIn != null) {
-            return new PortRoute(port, false, proxy(ACCESS, standIn.port(), QueueAccessMXBean.class).getConnection(),
+            return new PortRoute(port, false, proxy(PortBean.ACCESS, standIn.port()).getConnection(),
                     standIn.input(), standIn.backout(), "", "", standIn.port(), standIn.subscription());
         }
         Map<String, String> settings = new HashMap<>();
-        port(port).getSettingsInForce().forEach(setting -> settings.put(setting.name(), setting.value().strip()));
+        port(port).getSettingsInForce().forEach(setting -> settings.put(setting.getName(), setting.getValue().strip()));
         return new PortRoute(port, true, settings.getOrDefault("requeueConnectionFactory", ""),
                 port(port).getDestination(), settings.getOrDefault("backoutRequeueQueue", ""),
                 settings.getOrDefault("deadLetterQueue", ""), "", port, SubscriptionQueues.NONE);
@@ -105,7 +91,7 @@ public final class PortDirectory {
 
     /** Returns the route to the queue with this {@link FailureQueue#key}, which may be on any member of a group. */
     public PortRoute route(String port, String queueKey) {
-        return server.isRegistered(objectName(MEMBERS, port))
+        return server.isRegistered(PortBean.MEMBERS.name(port))
                 ? route(port).on(FailureQueue.queueManagerIdOf(queueKey)) : route(port);
     }
 
@@ -124,13 +110,13 @@ public final class PortDirectory {
 
     /** A port that is stopped does not look for its members by itself. */
     public void refreshMembers(String port) {
-        if (server.isRegistered(objectName(MEMBERS, port))) {
-            proxy(MEMBERS, port, MembersMXBean.class).refresh();
+        if (server.isRegistered(PortBean.MEMBERS.name(port))) {
+            proxy(PortBean.MEMBERS, port).refresh();
         }
     }
 
     public ListenerPortMXBean port(String port) {
-        return proxy(PORT, port, ListenerPortMXBean.class);
+        return proxy(PortBean.PORT, port);
     }
 
     public QueueSession open(PortRoute route, double perSecond) {
@@ -141,23 +127,19 @@ public final class PortDirectory {
             }
         }
         return route.wrapped() ? new WrappedSession(route, port(route.port()))
-                : new MqSession(proxy(ACCESS, route.through(), QueueAccessMXBean.class), route.member(), perSecond);
+                : new MqSession(proxy(PortBean.ACCESS, route.through()), route.member(), perSecond);
     }
 
-    private <T> T proxy(String type, String port, Class<T> view) {
-        InvocationHandler jmx = new MBeanServerInvocationHandler(server, objectName(type, port), true);
-        return view.cast(Proxy.newProxyInstance(view.getClassLoader(), new Class<?>[] {view}, (self, method, args) -> {
-            try {
-                return jmx.invoke(self, method, args);
-            } catch (InstanceNotFoundException e) {
-                throw new PortRefusedException("port " + port + " is no longer deployed");
-            } catch (IllegalStateException | JMException | IOException e) {
-                throw new PortRefusedException(e);
-            }
-        }));
+    private <T> T proxy(PortBean<T> bean, String port) {
+        return PortBean.proxy(server, bean.name(port), bean.declaration(), thrown -> failure(port, thrown));
     }
 
-    private static ObjectName objectName(String type, String port) {
-        return (ObjectName) PortCall.on(type, port, name -> name);
+    /** To a job or the index, a port that has gone is one that refuses. A bad argument stays what it is. */
+    private static RuntimeException failure(String port, Throwable thrown) {
+        if (thrown instanceof InstanceNotFoundException) {
+            return new PortRefusedException("port " + port + " is no longer deployed");
+        }
+        Throwable own = thrown instanceof RuntimeMBeanException ? thrown.getCause() : thrown;
+        return own instanceof IllegalStateException ? new PortRefusedException(own) : PortBean.failure(port, own);
     }
 }

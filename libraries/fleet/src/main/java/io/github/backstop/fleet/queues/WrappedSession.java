@@ -4,6 +4,7 @@ package io.github.backstop.fleet.queues;
 import io.github.backstop.fleet.ports.PortRefusedException;
 import io.github.backstop.port.management.ContentFilter;
 import io.github.backstop.port.management.Descriptor;
+import io.github.backstop.port.management.ListenerPortMXBean;
 import io.github.backstop.port.management.ScannedMessage;
 import io.github.backstop.port.management.Transfer;
 import io.github.backstop.port.management.Transfer.Action;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.backstop.fleet.member.SimulatedPortMXBean.Poll;
 import io.github.backstop.fleet.ports.Ports;
+import io.github.backstop.port.management.OpenSetting;
 import io.github.backstop.port.status.FailingMessages;
 import java.time.Duration;
 import java.time.Instant;
@@ -29,8 +30,6 @@ class FlowTest {
     private final Counters port = new Counters();
     private long commitsElsewhere;
 
-    public record Setting(String name, String value) { }
-
     /** What the flow reads of a port. */
     public interface CountersMXBean {
         String getName();
@@ -53,7 +52,7 @@ class FlowTest {
 
         List<Poll> getWatchedQueues();
 
-        List<Setting> getSettingsInForce();
+        List<OpenSetting> getSettingsInForce();
     }
 
     private static final class Counters implements CountersMXBean {
@@ -117,8 +116,8 @@ class FlowTest {
         }
 
         @Override
-        public List<Setting> getSettingsInForce() {
-            return List.of(new Setting("messageSelector", selector));
+        public List<OpenSetting> getSettingsInForce() {
+            return List.of(new OpenSetting("messageSelector", selector, "activation spec", "", ""));
         }
     }
 

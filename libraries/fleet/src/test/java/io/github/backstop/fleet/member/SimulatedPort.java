@@ -2,6 +2,7 @@
 package io.github.backstop.fleet.member;
 
 import io.github.backstop.platform.recovery.RefusedPrepares;
+import io.github.backstop.port.management.OpenSetting;
 import io.github.backstop.port.status.PortStatus;
 import java.time.Instant;
 import java.util.HashMap;
@@ -241,7 +242,7 @@ public final class SimulatedPort implements SimulatedPortMXBean {
     }
 
     @Override
-    public List<Setting> getSettingsInForce() {
+    public List<OpenSetting> getSettingsInForce() {
         return List.of();
     }
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.fleet.member;
 
+import io.github.backstop.port.management.OpenSetting;
 import java.util.List;
 import java.util.Map;
 
@@ -13,8 +14,6 @@ public interface SimulatedPortMXBean {
             this(place, queue, queue, "", "", depth, false, "", -1, sampledAt, firstExpiry);
         }
     }
-
-    record Setting(String name, String value) { }
 
     String getName();
 
@@ -36,7 +35,7 @@ public interface SimulatedPortMXBean {
 
     List<Poll> getWatchedQueues();
 
-    List<Setting> getSettingsInForce();
+    List<OpenSetting> getSettingsInForce();
 
     void refreshWatchedQueues(long maxAgeMillis, long waitMillis);
 }

@@ -38,8 +38,8 @@ abstract class TwoServers implements AutoCloseable {
         rules.take(step);
         servers.forEach(each -> each.openedConsumer = false);
         switch (step.action()) {
-            case STOP -> server.ports.stop(PORT, "vera");
-            case START -> server.ports.start(PORT, "vera");
+            case STOP -> server.ports.port(PORT).stop("vera");
+            case START -> server.ports.port(PORT).start("vera");
             case POISON -> server.deliverPoison();
             case STOP_EVERYWHERE -> everywhere(server, PortCommand.STOP);
             case START_EVERYWHERE -> everywhere(server, PortCommand.START);

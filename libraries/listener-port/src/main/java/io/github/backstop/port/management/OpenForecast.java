@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.port.management;
 
-import javax.management.openmbean.CompositeData;
-
 /**
  * What a port does with a message that keeps failing.
  *
@@ -17,13 +15,4 @@ import javax.management.openmbean.CompositeData;
  * @param reachedThreshold as {@link ListenerPortMXBean#getReachedThreshold}
  */
 public record OpenForecast(String outcome, String mode, int maximumRetries, int queueThreshold, int thresholdAtStart,
-        int portThreshold, long retryForSeconds, String queueChange, long reachedThreshold) {
-
-    public static OpenForecast from(CompositeData data) {
-        return new OpenForecast((String) data.get("outcome"), (String) data.get("mode"),
-                (Integer) data.get("maximumRetries"), (Integer) data.get("queueThreshold"),
-                (Integer) data.get("thresholdAtStart"), (Integer) data.get("portThreshold"),
-                (Long) data.get("retryForSeconds"), (String) data.get("queueChange"),
-                (Long) data.get("reachedThreshold"));
-    }
-}
+        int portThreshold, long retryForSeconds, String queueChange, long reachedThreshold) { }

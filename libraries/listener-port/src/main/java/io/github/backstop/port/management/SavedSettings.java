@@ -3,8 +3,6 @@ package io.github.backstop.port.management;
 
 import java.util.List;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
-import javax.management.openmbean.CompositeData;
 
 /**
  * How the server's configuration of a port differs from the settings in force.
@@ -27,13 +25,6 @@ public record SavedSettings(List<SavedValue> changes, String problem, String how
             return name + "=" + saved + (saved.equals(inForce) ? " (only its source changes)"
                     : " in place of " + (inForce.isEmpty() ? "none" : inForce));
         }
-    }
-
-    public static SavedSettings from(CompositeData data) {
-        return new SavedSettings(Stream.of((CompositeData[]) data.get("changes")).map(row -> new SavedValue(
-                (String) row.get("name"), (String) row.get("saved"), (String) row.get("inForce"),
-                (String) row.get("unit"))).toList(), (String) data.get("problem"), (String) data.get("howToChange"),
-                (String) data.get("restart"), (String) data.get("dropped"));
     }
 
     /** Returns whether the port could not start with what is saved, not even after a restart of its application. */

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.github.backstop.ra.check;
+package io.github.backstop.port.management;
 
 import io.github.backstop.port.check.ChannelLimits;
 import io.github.backstop.port.check.ChannelUse;

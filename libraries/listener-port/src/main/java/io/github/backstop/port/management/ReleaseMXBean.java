@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.github.backstop.ra.check;
+package io.github.backstop.port.management;
 
 /** What a running adapter is made of, as {@code io.github.backstop:type=Release,id=...}. */
 public interface ReleaseMXBean {
