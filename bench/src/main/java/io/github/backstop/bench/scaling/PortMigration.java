@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.bench.scaling;
 
+import io.github.backstop.description.archive.UnreadableInputException;
 import io.github.backstop.migration.cell.Cell;
-import io.github.backstop.migration.cell.UnreadableCellException;
 import io.github.backstop.migration.plan.Planner;
 import io.github.backstop.migration.plan.ServerPlan;
 import io.github.backstop.migration.write.Output;
@@ -47,7 +47,7 @@ final class PortMigration {
                 throw new IllegalStateException("not all " + ports + " ports were migrated with their beans");
             }
             return nanos;
-        } catch (UnreadableCellException e) {
+        } catch (UnreadableInputException e) {
             throw new IOException(e);
         }
     }

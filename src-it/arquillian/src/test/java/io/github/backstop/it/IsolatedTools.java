@@ -2,10 +2,10 @@
 package io.github.backstop.it;
 
 import io.github.backstop.cli.CommandTree;
+import io.github.backstop.description.write.AsadminCommands;
 import io.github.backstop.migration.cell.Cell;
 import io.github.backstop.migration.plan.Planner;
 import io.github.backstop.migration.plan.ServerPlan;
-import io.github.backstop.migration.write.AsadminCommands;
 import io.github.backstop.migration.write.Output;
 import java.io.File;
 import java.io.PrintStream;
@@ -58,7 +58,7 @@ final class IsolatedTools {
                 throws Exception {
             ServerPlan plan = Planner.of(Cell.read(profile)).get(0);
             Path descriptor = new Output(out).write(plan).resolve("shop.ear/orders.jar/glassfish-ejb-jar.xml");
-            result.accept(AsadminCommands.of(plan), Files.readString(descriptor));
+            result.accept(AsadminCommands.of(plan.installation()), Files.readString(descriptor));
         }
     }
 }

@@ -3,11 +3,11 @@ package io.github.backstop.servers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.backstop.migration.application.XmlDocuments;
+import io.github.backstop.description.application.XmlDocuments;
+import io.github.backstop.description.write.AsadminCommands;
 import io.github.backstop.migration.cell.Cell;
 import io.github.backstop.migration.plan.Planner;
 import io.github.backstop.migration.plan.ServerPlan;
-import io.github.backstop.migration.write.AsadminCommands;
 import io.github.backstop.servers.migrated.CopyBean;
 import java.io.IOException;
 import java.io.InputStream;
@@ -110,6 +110,7 @@ class BeanSchemaMigrationIT {
         ServerPlan plan = Planner.of(Cell.read(new Archive().classes("", CopyBean.class).text("META-INF/ejb-jar.xml",
                 "<ejb-jar version='4.0'><enterprise-beans><message-driven>" + bean
                         + "</message-driven></enterprise-beans></ejb-jar>").write(directory.resolve("a.jar")))).get(0);
-        return plan.verdicts().stream().map(verdict -> verdict.result()).toList() + " " + AsadminCommands.of(plan);
+        return plan.verdicts().stream().map(verdict -> verdict.result()).toList() + " "
+                + AsadminCommands.of(plan.installation());
     }
 }

@@ -47,7 +47,8 @@ class StructureTest {
             queue-manager-junit5 queue-manager
             reports              mq-formats
             cli                  mq-formats
-            migration            listener-port mq-connector
+            description          rar-overlay
+            migration            description
             rar-builder          rar-overlay
             command              cli migration rar-builder queue-manager
             javax-edition

@@ -2,12 +2,12 @@
 package io.github.backstop.migration;
 
 import io.github.backstop.common.log.SafeText;
-import io.github.backstop.migration.application.Verdict;
-import io.github.backstop.migration.plan.DataSourcePlan;
-import io.github.backstop.migration.plan.DestinationPlan;
-import io.github.backstop.migration.plan.Placeholder;
-import io.github.backstop.migration.plan.PoolPlan;
-import io.github.backstop.migration.plan.PortPlan;
+import io.github.backstop.description.application.Verdict;
+import io.github.backstop.description.plan.DataSourcePlan;
+import io.github.backstop.description.plan.DestinationPlan;
+import io.github.backstop.description.plan.Placeholder;
+import io.github.backstop.description.plan.PoolPlan;
+import io.github.backstop.description.plan.PortPlan;
 import io.github.backstop.migration.plan.ServerPlan;
 import io.github.backstop.migration.write.Advice;
 import io.github.backstop.migration.write.Counts;
@@ -45,7 +45,7 @@ final class Summary {
                 .put("verdicts", plan.verdicts().stream().map(Summary::verdict).toList())
                 .put("suggestions", Advice.suggestions(plan)).put("outages", Advice.outages(plan))
                 .put("clientChanges", Advice.clientChanges(plan))
-                .put("edited", plan.setup().edits().stream().flatMap(edits -> edits.files().keySet().stream())
+                .put("edited", plan.edits().stream().flatMap(edits -> edits.files().keySet().stream())
                         .map(Path::toString).toList())
                 .put("findings", plan.findings().stream().map(finding -> message(finding.kind().id(), finding.text())
                         .put("file", finding.source().file().toString()).put("line", finding.source().line()))

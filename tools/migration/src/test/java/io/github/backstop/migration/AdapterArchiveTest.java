@@ -4,8 +4,8 @@ package io.github.backstop.migration;
 import static io.github.backstop.migration.TestInput.zip;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.backstop.migration.application.Namespace;
-import io.github.backstop.migration.application.TargetServer;
+import io.github.backstop.description.application.Namespace;
+import io.github.backstop.description.application.TargetServer;
 import io.github.backstop.migration.cell.Cell;
 import io.github.backstop.migration.plan.Planner;
 import io.github.backstop.migration.plan.ServerPlan;

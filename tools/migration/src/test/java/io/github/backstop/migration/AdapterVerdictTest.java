@@ -3,8 +3,8 @@ package io.github.backstop.migration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.backstop.migration.application.Namespace;
-import io.github.backstop.migration.application.Verdict;
+import io.github.backstop.description.application.Namespace;
+import io.github.backstop.description.application.Verdict;
 import io.github.backstop.migration.cell.Cell;
 import io.github.backstop.migration.plan.Planner;
 import io.github.backstop.migration.plan.ServerPlan;

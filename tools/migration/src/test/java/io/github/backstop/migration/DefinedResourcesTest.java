@@ -4,8 +4,8 @@ package io.github.backstop.migration;
 import static io.github.backstop.migration.TestInput.zip;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.backstop.migration.application.ClassFile;
-import io.github.backstop.migration.application.DestinationDefinition;
+import io.github.backstop.description.application.ClassFile;
+import io.github.backstop.description.application.DestinationDefinition;
 import jakarta.annotation.Resource;
 import jakarta.ejb.MessageDriven;
 import jakarta.jms.JMSConnectionFactoryDefinition;

@@ -4,7 +4,7 @@ package io.github.backstop.migration;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
-import io.github.backstop.migration.application.Namespace;
+import io.github.backstop.description.application.Namespace;
 import io.github.backstop.migration.cell.Cell;
 import io.github.backstop.migration.plan.Planner;
 import io.github.backstop.migration.plan.ServerPlan;
@@ -101,7 +101,7 @@ final class EveryInput {
         plan.verdicts().forEach(verdict -> result.add(verdict.result()));
         plan.applications().forEach(one -> one.modules().forEach(module -> result.add(module.references())));
         plan.findings().forEach(finding -> result.add(finding.line().toLowerCase(Locale.ROOT)));
-        plan.setup().edits().ifPresent(edits -> new TreeMap<>(edits.files()).values().forEach(bytes ->
+        plan.edits().ifPresent(edits -> new TreeMap<>(edits.files()).values().forEach(bytes ->
                 result.add(withoutPrefixes(new String(bytes, StandardCharsets.ISO_8859_1)).toLowerCase(Locale.ROOT))));
         return result;
     }

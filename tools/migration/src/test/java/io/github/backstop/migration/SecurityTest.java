@@ -4,7 +4,7 @@ package io.github.backstop.migration;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.entry;
 
-import io.github.backstop.migration.plan.PoolPlan;
+import io.github.backstop.description.plan.PoolPlan;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

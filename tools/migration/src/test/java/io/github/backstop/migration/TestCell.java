@@ -3,8 +3,8 @@ package io.github.backstop.migration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.backstop.description.archive.UnreadableInputException;
 import io.github.backstop.migration.cell.Cell;
-import io.github.backstop.migration.cell.UnreadableCellException;
 import io.github.backstop.migration.plan.Planner;
 import io.github.backstop.migration.plan.ServerPlan;
 import io.github.backstop.migration.write.AdapterJudge;
@@ -98,7 +98,7 @@ public final class TestCell {
                 .formatted((Object[]) pair.split("=", 2));
     }
 
-    public ServerPlan plan() throws UnreadableCellException {
+    public ServerPlan plan() throws UnreadableInputException {
         ServerPlan plan = Planner.of(Cell.read(profile)).get(0);
         AdapterJudge.assertForeseen(plan);
         return plan;

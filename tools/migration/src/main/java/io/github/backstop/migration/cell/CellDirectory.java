@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.migration.cell;
 
+import io.github.backstop.description.archive.UnreadableInputException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -16,9 +17,9 @@ final class CellDirectory {
     private CellDirectory() { }
 
     /** @param input what messages call the directory */
-    static Path find(Path input, Path directory) throws UnreadableCellException {
+    static Path find(Path input, Path directory) throws UnreadableInputException {
         if (!Files.isDirectory(directory)) {
-            throw new UnreadableCellException(input + ": there is no such directory or archive");
+            throw new UnreadableInputException(input + ": there is no such directory or archive");
         }
         // a profile has copies of its cell in wstemp, config/temp and config/backup
         Path start = Stream.of("config/cells", "cells").map(directory::resolve).filter(Files::isDirectory).findFirst()
@@ -29,11 +30,11 @@ final class CellDirectory {
                 .filter(cell -> cell.getParent() != null && cell.getParent().endsWith("config/cells")).toList();
         List<Path> cells = saved.isEmpty() ? all : saved;
         if (cells.isEmpty()) {
-            throw new UnreadableCellException(input + ": not a WebSphere cell: expected "
+            throw new UnreadableInputException(input + ": not a WebSphere cell: expected "
                     + "config/cells/<cell>/nodes/<node>/servers/<server>/server.xml below it");
         }
         if (cells.size() > 1) {
-            throw new UnreadableCellException(input + ": there are several cells, name one of them: " + cells);
+            throw new UnreadableInputException(input + ": there are several cells, name one of them: " + cells);
         }
         return cells.get(0);
     }
@@ -48,11 +49,11 @@ final class CellDirectory {
     }
 
     /** All files below, in the order of their paths. Links are not followed. */
-    static Stream<Path> files(Path directory, int depth) throws UnreadableCellException {
+    static Stream<Path> files(Path directory, int depth) throws UnreadableInputException {
         try (Stream<Path> files = Files.walk(directory, depth)) {
             return files.filter(Files::isRegularFile).sorted().toList().stream();
         } catch (IOException | UncheckedIOException e) {
-            throw new UnreadableCellException(directory + ": cannot be read: " + e.getMessage());
+            throw new UnreadableInputException(directory + ": cannot be read: " + e.getMessage());
         }
     }
 
@@ -62,14 +63,14 @@ final class CellDirectory {
     }
 
     /** Those right below, in the order of their names; none if it is no directory. */
-    static List<Path> entries(Path directory) throws UnreadableCellException {
+    static List<Path> entries(Path directory) throws UnreadableInputException {
         if (!Files.isDirectory(directory)) {
             return List.of();
         }
         try (Stream<Path> entries = Files.list(directory)) {
             return entries.sorted().toList();
         } catch (IOException | UncheckedIOException e) {
-            throw new UnreadableCellException(directory + ": cannot be read: " + e.getMessage());
+            throw new UnreadableInputException(directory + ": cannot be read: " + e.getMessage());
         }
     }
 }

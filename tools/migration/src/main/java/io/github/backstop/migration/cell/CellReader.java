@@ -1,8 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.migration.cell;
 
-import io.github.backstop.migration.application.Origin;
-import io.github.backstop.migration.application.ServerRuntime;
+import io.github.backstop.description.application.Origin;
+import io.github.backstop.description.application.ServerRuntime;
+import io.github.backstop.description.archive.Application;
+import io.github.backstop.description.archive.ApplicationReader;
+import io.github.backstop.description.archive.Archive;
+import io.github.backstop.description.archive.ArchiveReader;
+import io.github.backstop.description.archive.FlatAttributes;
+import io.github.backstop.description.archive.Secrets;
+import io.github.backstop.description.archive.UnreadableInputException;
+import io.github.backstop.description.archive.XmlElement;
+import io.github.backstop.description.archive.XmlFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -25,6 +34,7 @@ final class CellReader {
     private final Path directory;
     private final Map<Path, List<Resource>> resourcesByScope = new HashMap<>();
     private final Map<String, Map<String, Resource>> resourcesByServer = new HashMap<>();
+    private final Map<String, List<Resource>> ownResources = new HashMap<>();
     private final Map<String, String> clusterOf = new TreeMap<>();
     private final Map<String, ServerRuntime> runtimes = new HashMap<>();
     /** The names to look for among the strings of applications. */
@@ -36,7 +46,7 @@ final class CellReader {
         this.directory = directory;
     }
 
-    Cell read(List<Path> archives) throws UnreadableCellException {
+    Cell read(List<Path> archives) throws UnreadableInputException {
         clusters();
         List<ServerConfig> servers = new ArrayList<>();
         for (Path node : CellDirectory.entries(directory.resolve("nodes"))) {
@@ -47,11 +57,12 @@ final class CellReader {
             }
         }
         return new Cell(name(directory.getFileName() == null ? input : directory), servers, resourcesByServer,
-                applications(archives), xml(directory, "security.xml").map(Security::new).orElseGet(Security::new),
-                Origin.ofCell(runtimes));
+                applications(archives), ownResources,
+                xml(directory, "security.xml").map(Security::new).orElseGet(Security::new), Origin.ofCell(runtimes),
+                Optional.empty());
     }
 
-    private void clusters() throws UnreadableCellException {
+    private void clusters() throws UnreadableInputException {
         for (Path cluster : CellDirectory.entries(directory.resolve("clusters"))) {
             Optional<XmlElement> file = xml(cluster, "cluster.xml");
             if (file.isPresent()) {
@@ -61,7 +72,7 @@ final class CellReader {
         }
     }
 
-    private ServerConfig server(Path node, Path server) throws UnreadableCellException {
+    private ServerConfig server(Path node, Path server) throws UnreadableInputException {
         String path = name(node) + "/" + name(server);
         XmlElement root = XmlFile.read(directory, server.resolve(SERVER_XML)).requireRoot(SERVER_XML, "Server");
         String cluster = clusterOf.getOrDefault(path, root.get("clusterName"));
@@ -95,7 +106,7 @@ final class CellReader {
     }
 
     private ServerRuntime runtime(XmlElement root, List<Path> widestFirst, Variables variables)
-            throws UnreadableCellException {
+            throws UnreadableInputException {
         WebSphereRuntime runtime = new WebSphereRuntime(root, variables);
         Path node = widestFirst.get(1);
         for (Path scope : widestFirst) {
@@ -115,7 +126,7 @@ final class CellReader {
     }
 
     private Map<String, Resource> visibleResources(List<Path> widestFirst, Variables variables)
-            throws UnreadableCellException {
+            throws UnreadableInputException {
         Map<String, Resource> visible = new TreeMap<>();
         for (Path scope : widestFirst) {
             Set<String> inScope = new HashSet<>();
@@ -137,7 +148,7 @@ final class CellReader {
         return visible;
     }
 
-    private List<Resource> resources(Path scope) throws UnreadableCellException {
+    private List<Resource> resources(Path scope) throws UnreadableInputException {
         if (!resourcesByScope.containsKey(scope)) {
             Optional<XmlElement> root = xml(scope, "resources.xml");
             if (root.isPresent() && !root.get().name().matches(".*(Provider|ResourceAdapter)")) {
@@ -148,7 +159,7 @@ final class CellReader {
         return resourcesByScope.get(scope);
     }
 
-    private List<Application> applications(List<Path> archives) throws UnreadableCellException {
+    private List<Application> applications(List<Path> archives) throws UnreadableInputException {
         Map<String, ApplicationReader> readers = new TreeMap<>();
         for (Path application : CellDirectory.entries(directory.resolve("applications"))) {
             if (Files.isDirectory(application) || isEar(application)) {
@@ -158,7 +169,7 @@ final class CellReader {
         Set<String> given = new HashSet<>();
         for (Path file : archives) {
             if (!Files.isRegularFile(file)) {
-                throw new UnreadableCellException(file + ": there is no such file");
+                throw new UnreadableInputException(file + ": there is no such file");
             }
             Archive archive = new Archive(file, "");
             ArchiveReader.Packed packed = ArchiveReader.read(file, file, archive.isModule(), names, Origin.Type.CELL);
@@ -166,9 +177,9 @@ final class CellReader {
                     : readers.keySet().stream().filter(name -> readers.get(name).hasModules(packed)).toList();
             String name = matches.isEmpty() ? name(file) : matches.get(0);
             if (matches.size() > 1) {
-                throw new UnreadableCellException(file + ": matches " + matches + "; give it the name of one of them");
+                throw new UnreadableInputException(file + ": matches " + matches + "; give it the name of one of them");
             } else if (!given.add(name)) {
-                throw new UnreadableCellException(file + ": another archive was already given for " + name);
+                throw new UnreadableInputException(file + ": another archive was already given for " + name);
             }
             readers.computeIfAbsent(name, ApplicationReader::new).useArchive(archive, packed);
         }
@@ -179,9 +190,11 @@ final class CellReader {
         return applications;
     }
 
-    private ApplicationReader installed(Path application) throws UnreadableCellException {
+    private ApplicationReader installed(Path application) throws UnreadableInputException {
         ApplicationReader reader = new ApplicationReader(name(application));
-        reader.readDeployment(directory, application);
+        DeploymentReader deployed = new DeploymentReader(directory, application);
+        reader.useDeployment(deployed.deployment());
+        ownResources.put(name(application), deployed.resources());
         Optional<Path> packed = CellDirectory.files(application, 1).filter(CellReader::isEar)
                 .max(Comparator.comparing(file -> name(file).equals(name(application))));
         if (packed.isPresent()) {
@@ -192,7 +205,7 @@ final class CellReader {
         return reader;
     }
 
-    private Optional<XmlElement> xml(Path scope, String name) throws UnreadableCellException {
+    private Optional<XmlElement> xml(Path scope, String name) throws UnreadableInputException {
         Path file = scope.resolve(name);
         return Files.isRegularFile(file) ? Optional.of(XmlFile.read(directory, file)) : Optional.empty();
     }

@@ -1,11 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.migration.cell;
 
+import io.github.backstop.description.application.PostgresAdvice;
+import io.github.backstop.description.archive.FileFailure;
+import io.github.backstop.description.archive.Limits;
+import io.github.backstop.description.archive.Source;
+import io.github.backstop.description.archive.UnreadableInputException;
+import io.github.backstop.description.archive.XmlFile;
 import io.github.backstop.formats.text.InvisibleCharacters;
 import io.github.backstop.formats.text.TextFileException;
 import io.github.backstop.formats.text.TextFormat;
 import io.github.backstop.formats.text.TextReader;
-import io.github.backstop.migration.application.PostgresAdvice;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -41,7 +46,7 @@ final class CliScript {
 
     private CliScript() { }
 
-    static WildFlyModel read(Path file) throws UnreadableCellException {
+    static WildFlyModel read(Path file) throws UnreadableInputException {
         CliScript script = new CliScript();
         try (TextReader reader = TextReader.open(file, FORMAT)) {
             StringBuilder command = new StringBuilder();
@@ -59,13 +64,13 @@ final class CliScript {
             }
             script.command(command.toString(), start);
         } catch (IOException e) {
-            throw new UnreadableCellException(e instanceof TextFileException ? e.getMessage() : file
+            throw new UnreadableInputException(e instanceof TextFileException ? e.getMessage() : file
                     + ": cannot be read: " + FileFailure.text(e));
         }
         return script.model;
     }
 
-    private void command(String line, Source source) throws UnreadableCellException {
+    private void command(String line, Source source) throws UnreadableInputException {
         String text = VARIABLE.matcher(line).replaceAll(found ->
                 Matcher.quoteReplacement(variables.getOrDefault(found.group(1), found.group())));
         Limits.checkCount(source.file(), text.length(), TextFormat.MIB, "characters in a command");
@@ -124,12 +129,12 @@ final class CliScript {
         return profile.lookingAt() ? unquoted(profile.group(1)) : path.startsWith("/") ? "" : currentProfile;
     }
 
-    private void operation(String text, Source source) throws UnreadableCellException {
+    private void operation(String text, Source source) throws UnreadableInputException {
         List<String> parts = split(text, ':', source);
         Matcher call = Pattern.compile("\\s*([\\w-]+)\\s*(?:\\((.*)\\))?\\s*(?:\\{.*})?\\s*;?")
                 .matcher(parts.size() < 2 ? "" : text.substring(parts.get(0).length() + 1));
         if (!call.matches()) {
-            throw new UnreadableCellException(source, "not an operation of the form /address:name(parameters)");
+            throw new UnreadableInputException(source, "not an operation of the form /address:name(parameters)");
         }
         List<String> address = address(parts.get(0).strip(), source);
         Map<String, String> parameters = new LinkedHashMap<>();
@@ -181,7 +186,7 @@ final class CliScript {
         }
     }
 
-    private List<String> address(String path, Source source) throws UnreadableCellException {
+    private List<String> address(String path, Source source) throws UnreadableInputException {
         List<String> address = new ArrayList<>(path.startsWith("/") ? List.of() : current);
         for (String step : split(path, '/', source)) {
             String[] pair = step.split("=", 2);
@@ -190,14 +195,14 @@ final class CliScript {
             } else if (pair.length == 2 && !pair[0].strip().equals("profile")) {
                 address.addAll(List.of(pair[0].strip(), unquoted(pair[1])));
             } else if (pair.length == 1 && !step.matches("\\.?")) {
-                throw new UnreadableCellException(source, "a step of the address is not of the form type=name");
+                throw new UnreadableInputException(source, "a step of the address is not of the form type=name");
             }
         }
         return List.copyOf(address);
     }
 
     /** Splits at a separator that is not escaped, quoted or within brackets. */
-    private static List<String> split(String text, char separator, Source source) throws UnreadableCellException {
+    private static List<String> split(String text, char separator, Source source) throws UnreadableInputException {
         List<String> parts = new ArrayList<>();
         int start = 0;
         int depth = 0;
@@ -217,7 +222,7 @@ final class CliScript {
             }
         }
         if (quoted || depth != 0) {
-            throw new UnreadableCellException(source, "a quote or a bracket is not closed; end a line that continues "
+            throw new UnreadableInputException(source, "a quote or a bracket is not closed; end a line that continues "
                     + "with a backslash");
         }
         parts.add(text.substring(start));

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.migration.cell;
 
+import io.github.backstop.description.archive.FlatAttributes;
+import io.github.backstop.description.archive.XmlElement;
 import java.util.List;
 import java.util.Map;
 

@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.migration.cell;
 
-import io.github.backstop.migration.application.EnvironmentVariable;
-import io.github.backstop.migration.application.Origin;
+import io.github.backstop.description.application.EnvironmentVariable;
+import io.github.backstop.description.application.Origin;
+import io.github.backstop.description.archive.Secrets;
+import io.github.backstop.description.archive.Source;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -88,7 +90,7 @@ final class InputVariables {
         });
         // a password that a file has is not copied, and gets a variable that is named after its user
         return text.isEmpty() ? "" : bodies.size() == 1 && rest.isEmpty() && !definitions.apply(bodies.get(0)).fixed()
-                ? variable(definitions.apply(bodies.get(0)), text, at) : Resource.HIDDEN;
+                ? variable(definitions.apply(bodies.get(0)), text, at) : Secrets.HIDDEN;
     }
 
     /** Returns a variable for a password that the input has as text. */

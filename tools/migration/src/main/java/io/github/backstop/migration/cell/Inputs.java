@@ -1,8 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.migration.cell;
 
-import io.github.backstop.migration.application.FileText;
-import io.github.backstop.migration.application.Origin;
+import io.github.backstop.description.application.FileText;
+import io.github.backstop.description.application.Origin;
+import io.github.backstop.description.archive.Application;
+import io.github.backstop.description.archive.ApplicationReader;
+import io.github.backstop.description.archive.Archive;
+import io.github.backstop.description.archive.ArchiveReader;
+import io.github.backstop.description.archive.FileFailure;
+import io.github.backstop.description.archive.ServerBindings;
+import io.github.backstop.description.archive.UnreadableInputException;
+import io.github.backstop.description.archive.XmlElement;
+import io.github.backstop.description.archive.XmlFile;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -28,7 +37,7 @@ final class Inputs {
     private Inputs() { }
 
     /** Returns nothing for what may be a cell: another directory, or a zip archive. */
-    static Optional<Cell> read(Path input, List<Path> archives) throws UnreadableCellException {
+    static Optional<Cell> read(Path input, List<Path> archives) throws UnreadableInputException {
         if (Files.isDirectory(input)) {
             Path file = input.resolve("server.xml");
             return Files.isRegularFile(file) && XmlFile.read(input, file).name().equals("server")
@@ -44,7 +53,7 @@ final class Inputs {
         } else if (start.startsWith("PK") || name.matches(".*\\.(car|zip)")) {
             return Optional.empty();
         } else if (start.isBlank()) {
-            throw new UnreadableCellException(input + ": the file is empty");
+            throw new UnreadableInputException(input + ": the file is empty");
         } else if (name.endsWith(".xml") || start.matches("(?s)[^\\w#<]*<.*")) {
             return Optional.of(xml(input, archives));
         } else if (name.endsWith(".cli") || (start.contains("/subsystem=resource-adapters")
@@ -52,15 +61,15 @@ final class Inputs {
             return Optional.of(wildFly(input, CliScript.read(input), archives));
         } else if (name.matches(".*\\.(py|jy|jacl)") || Pattern.compile("Admin(Config|Task|App|JMS)\\b").matcher(start)
                 .find()) {
-            throw new UnreadableCellException(input + ": is a wsadmin script, which is never run. " + EXPORT);
+            throw new UnreadableInputException(input + ": is a wsadmin script, which is never run. " + EXPORT);
         } else if (name.equals(".bindings") || start.contains("/RefAddr/")) {
-            throw new UnreadableCellException(input + ": is the JNDI file of a stand-alone JMS client, and configures "
+            throw new UnreadableInputException(input + ": is the JNDI file of a stand-alone JMS client, and configures "
                     + "no server; pass the application's archive, a cell, or a Liberty or WildFly configuration");
         } else if (name.matches(".*\\.prop(s|erties)") || start.contains("ResourceType=")) {
-            throw new UnreadableCellException(input + ": is a properties file, which has only a part of a cell. "
+            throw new UnreadableInputException(input + ": is a properties file, which has only a part of a cell. "
                     + EXPORT);
         }
-        throw new UnreadableCellException(input + ": neither a directory nor a readable .car or .zip archive, an "
+        throw new UnreadableInputException(input + ": neither a directory nor a readable .car or .zip archive, an "
                 + "application archive, or a Liberty or WildFly configuration");
     }
 
@@ -75,15 +84,15 @@ final class Inputs {
     }
 
     /** Serves only to tell the kinds of input apart. Each kind's reader decodes the file anew. */
-    private static String start(Path file) throws UnreadableCellException {
+    private static String start(Path file) throws UnreadableInputException {
         try (InputStream in = Files.newInputStream(file)) {
             return FileText.of(file.toString(), in.readNBytes(SNIFFED_BYTES));
         } catch (IOException e) {
-            throw new UnreadableCellException(file + ": cannot be read: " + FileFailure.text(e));
+            throw new UnreadableInputException(file + ": cannot be read: " + FileFailure.text(e));
         }
     }
 
-    private static Cell xml(Path file, List<Path> archives) throws UnreadableCellException {
+    private static Cell xml(Path file, List<Path> archives) throws UnreadableInputException {
         XmlElement root = XmlFile.read(file.toAbsolutePath().getParent(), file.toAbsolutePath());
         if (root.name().matches("subsystem|resource-adapters?") || root.descendants("subsystem").findAny()
                 .isPresent()) {
@@ -94,36 +103,36 @@ final class Inputs {
             return new LibertyReader(file, config, deployments)
                     .read(applications(archives, Origin.Type.LIBERTY, config.places.propertyNames(), deployments::of));
         } else if (root.name().equals("domain") && root.children("configs").findAny().isPresent()) {
-            throw new UnreadableCellException(root.source(), "Payara's and GlassFish's domain.xml is not read; pass "
+            throw new UnreadableInputException(root.source(), "Payara's and GlassFish's domain.xml is not read; pass "
                     + "the application's archive, or keep the domain and switch its adapter as "
                     + "docs/reference/existing-applications.md describes");
         }
-        throw new UnreadableCellException(root.source(), "the root element " + root.name() + " is neither Liberty's "
+        throw new UnreadableInputException(root.source(), "the root element " + root.name() + " is neither Liberty's "
                 + "nor WildFly's; for a file of a WebSphere cell, pass the profile's directory");
     }
 
-    private static Cell wildFly(Path file, WildFlyModel model, List<Path> archives) throws UnreadableCellException {
+    private static Cell wildFly(Path file, WildFlyModel model, List<Path> archives) throws UnreadableInputException {
         return new WildFlyReader(file, model).read(applications(archives, Origin.Type.WILDFLY, model.propertyNames()));
     }
 
     private static List<Application> applications(List<Path> archives, Origin.Type origin, Set<String> names)
-            throws UnreadableCellException {
+            throws UnreadableInputException {
         return applications(archives, origin, names, any -> new ServerBindings());
     }
 
     private static List<Application> applications(List<Path> archives, Origin.Type origin, Set<String> names,
-            Function<Path, ServerBindings> bindings) throws UnreadableCellException {
+            Function<Path, ServerBindings> bindings) throws UnreadableInputException {
         Map<String, Application> applications = new TreeMap<>();
         for (Path file : archives) {
             if (!Files.isRegularFile(file)) {
-                throw new UnreadableCellException(file + ": there is no such file");
+                throw new UnreadableInputException(file + ": there is no such file");
             }
             Archive archive = new Archive(file, "");
             ApplicationReader reader = new ApplicationReader(archive.fileName());
             reader.useArchive(archive, ArchiveReader.read(file, file, archive.isModule(), names, origin));
             reader.useBindings(bindings.apply(file));
             if (applications.put(archive.fileName(), reader.read(origin)) != null) {
-                throw new UnreadableCellException(file + ": another archive was already given for "
+                throw new UnreadableInputException(file + ": another archive was already given for "
                         + archive.fileName());
             }
         }

@@ -1,9 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.migration.cell;
 
-import io.github.backstop.migration.application.LibertyEditor;
-import io.github.backstop.migration.application.Origin;
-import io.github.backstop.migration.application.PropertyNames;
+import io.github.backstop.description.application.Origin;
+import io.github.backstop.description.application.PropertyNames;
+import io.github.backstop.description.archive.Descriptor;
+import io.github.backstop.description.archive.Limits;
+import io.github.backstop.description.archive.Source;
+import io.github.backstop.description.archive.UnreadableInputException;
+import io.github.backstop.description.archive.XmlElement;
+import io.github.backstop.description.archive.XmlFile;
+import io.github.backstop.migration.edit.LibertyEditor;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
@@ -50,7 +56,7 @@ final class LibertyConfig {
 
     private record Include(Path base, XmlElement element) { }
 
-    LibertyConfig(Path file) throws UnreadableCellException {
+    LibertyConfig(Path file) throws UnreadableInputException {
         main = file.toAbsolutePath().normalize();
         directory = main.getParent();
         total = new Limits.Total(directory);
@@ -69,7 +75,7 @@ final class LibertyConfig {
         return List.copyOf(files.values());
     }
 
-    private void include(Path path, String onConflict, boolean conditional) throws UnreadableCellException {
+    private void include(Path path, String onConflict, boolean conditional) throws UnreadableInputException {
         for (Path file : filesAt(path)) {
             if (!files.containsKey(file)) {
                 add(file.getParent(), read(file, conditional), onConflict, conditional);
@@ -77,41 +83,41 @@ final class LibertyConfig {
         }
     }
 
-    private static List<Path> filesAt(Path path) throws UnreadableCellException {
+    private static List<Path> filesAt(Path path) throws UnreadableInputException {
         return Files.isRegularFile(path) ? List.of(path) : CellDirectory.entries(path).stream()
                 .filter(file -> file.toString().endsWith(".xml") && Files.isRegularFile(file))
                 .sorted(Comparator.comparing(Path::toString, String.CASE_INSENSITIVE_ORDER)).toList();
     }
 
-    private XmlElement read(Path file, boolean conditional) throws UnreadableCellException {
+    private XmlElement read(Path file, boolean conditional) throws UnreadableInputException {
         total.add(file);
         Descriptor descriptor = Descriptor.read(directory, file);
         XmlElement root = descriptor.parse();
         files.put(file, new LibertyEditor.ConfigFile(file, descriptor::bytes, conditional));
         elementsRead += size(root);
         Limits.checkCount(directory, elementsRead, Limits.XML_ELEMENTS, "elements in all its files");
-        root.children.stream().filter(element -> READ.matcher(element.name()).matches())
+        root.children().stream().filter(element -> READ.matcher(element.name()).matches())
                 .forEach(LibertyConfig::respell);
         // a driver's properties keep their spelling, which names its setters
-        root.children("dataSource").flatMap(source -> source.children.stream())
+        root.children("dataSource").flatMap(source -> source.children().stream())
                 .forEach(child -> child.rename(PropertyNames.onLiberty(child.name())));
         return root;
     }
 
     /** Liberty knows the children of its root by their exact names, and ignores the case of all below them. */
     private static void respell(XmlElement element) {
-        Map<String, String> spelt = new LinkedHashMap<>(element.attributes);
-        element.attributes.clear();
-        spelt.forEach((name, value) -> element.attributes.put(PropertyNames.onLiberty(name), value));
-        for (XmlElement child : element.children) {
+        Map<String, String> spelt = new LinkedHashMap<>(element.attributes());
+        element.attributes().clear();
+        spelt.forEach((name, value) -> element.attributes().put(PropertyNames.onLiberty(name), value));
+        for (XmlElement child : element.children()) {
             child.rename(PropertyNames.onLiberty(child.name()));
             respell(child);
         }
     }
 
     private void add(Path base, XmlElement root, String onConflict, boolean conditional)
-            throws UnreadableCellException {
-        for (XmlElement element : root.children) {
+            throws UnreadableInputException {
+        for (XmlElement element : root.children()) {
             if (!element.name().equals("include")) {
                 if (conditional && element.name().equals("variable")) {
                     variablesOfOneEnvironment.add(element);
@@ -128,7 +134,7 @@ final class LibertyConfig {
             Optional<Path> file = Stream.of(base, directory).flatMap(start -> places.path(start, location).stream())
                     .filter(found -> !location.isEmpty() && Files.exists(found)).findFirst();
             if (file.isPresent()) {
-                include(file.get(), element.attributes.getOrDefault("onConflict", onConflict),
+                include(file.get(), element.attributes().getOrDefault("onConflict", onConflict),
                         conditional || written.contains("${"));
             } else {
                 missing.add(element);
@@ -137,7 +143,7 @@ final class LibertyConfig {
     }
 
     /** Finds the files that an include may name when its variables have other values, so that they are edited too. */
-    private void readAlternatives(Include include) throws UnreadableCellException {
+    private void readAlternatives(Include include) throws UnreadableInputException {
         String pattern = InputVariables.replace(places.withDirectories(include.element().get("location")), body -> "*");
         List<Path> read = new ArrayList<>();
         for (Path path : pattern.startsWith("*/") ? List.<Path>of() : matches(include.base(), pattern)) {
@@ -162,13 +168,13 @@ final class LibertyConfig {
     private boolean isServerXml(Path file) {
         try {
             return file.toString().endsWith(".xml") && XmlFile.read(directory, file).name().equals("server");
-        } catch (UnreadableCellException e) {
+        } catch (UnreadableInputException e) {
             notes.add(new Origin.Note(directory.relativize(file), 1, "may include this file, which cannot be read"));
             return false;
         }
     }
 
-    private List<Path> matches(Path base, String pattern) throws UnreadableCellException {
+    private List<Path> matches(Path base, String pattern) throws UnreadableInputException {
         int star = pattern.indexOf('*');
         if (star < 0) {
             return places.path(base, pattern).filter(Files::exists).stream().toList();
@@ -188,7 +194,7 @@ final class LibertyConfig {
     }
 
     private static int size(XmlElement element) {
-        return 1 + element.children.stream().mapToInt(LibertyConfig::size).sum();
+        return 1 + element.children().stream().mapToInt(LibertyConfig::size).sum();
     }
 
     private void define(XmlElement element, String onConflict) {
@@ -202,8 +208,8 @@ final class LibertyConfig {
             elements.add(element);
         } else if (!ignore) {
             if (onConflict.equalsIgnoreCase("REPLACE")) {
-                earlier.attributes.clear();
-                earlier.children.clear();
+                earlier.attributes().clear();
+                earlier.children().clear();
             }
             merge(earlier, element);
         }
@@ -211,13 +217,13 @@ final class LibertyConfig {
 
     /** A child joins an earlier one if there can be only one of its kind, or if both have the same id. */
     private static void merge(XmlElement earlier, XmlElement later) {
-        earlier.attributes.putAll(later.attributes);
-        for (XmlElement child : later.children) {
+        earlier.attributes().putAll(later.attributes());
+        for (XmlElement child : later.children()) {
             boolean single = SINGLE_CHILD.matcher(child.name()).matches();
             String id = child.get("id");
-            earlier.children.stream().filter(one -> one.name().equalsIgnoreCase(child.name()))
+            earlier.children().stream().filter(one -> one.name().equalsIgnoreCase(child.name()))
                     .filter(one -> single || (!id.isEmpty() && id.equals(one.get("id"))))
-                    .findFirst().ifPresentOrElse(one -> merge(one, child), () -> earlier.children.add(child));
+                    .findFirst().ifPresentOrElse(one -> merge(one, child), () -> earlier.children().add(child));
         }
     }
 

@@ -1,8 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.migration.cell;
 
-import io.github.backstop.migration.application.LibertyEditor;
-import io.github.backstop.migration.application.Origin;
+import io.github.backstop.description.application.LibertyLocations;
+import io.github.backstop.description.application.Origin;
+import io.github.backstop.description.archive.Secrets;
+import io.github.backstop.description.archive.ServerBindings;
+import io.github.backstop.description.archive.XmlElement;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -23,7 +26,7 @@ final class LibertyDeployments {
 
     LibertyDeployments(LibertyConfig config, List<Path> archives) {
         this.config = config;
-        List<XmlElement> all = config.elements.stream().filter(one -> LibertyEditor.isApplication(one.name())
+        List<XmlElement> all = config.elements.stream().filter(one -> LibertyLocations.isApplication(one.name())
                 || one.name().equals("springBootApplication")).toList();
         boolean alone = all.size() == 1 && archives.size() == 1;
         List<XmlElement> others = new ArrayList<>();
@@ -32,7 +35,7 @@ final class LibertyDeployments {
                     .ifPresentOrElse(archive -> match(element, archive), () -> others.add(element));
         }
         List<Path> unmatched = archives.stream().filter(archive -> !bindings.containsKey(archive)).toList();
-        others.stream().filter(element -> bindingElements(element).flatMap(one -> one.children.stream())
+        others.stream().filter(element -> bindingElements(element).flatMap(one -> one.children().stream())
                         .anyMatch(child -> !child.name().matches("security-role|virtual-host")))
                 .forEach(element -> withoutArchive(element, unmatched));
     }
@@ -48,13 +51,13 @@ final class LibertyDeployments {
     }
 
     private String location(XmlElement element) {
-        return config.variables.peek(element.attributes.getOrDefault("location", element.textOf("location"))).strip();
+        return config.variables.peek(element.attributes().getOrDefault("location", element.textOf("location"))).strip();
     }
 
     /** A location that ends in .xml describes the loose files of an archive. */
     private boolean isAt(XmlElement element, Path archive, boolean anyName) {
         String location = location(element).replaceFirst("(\\.xml|/)$", "");
-        return LibertyEditor.isLocationOf(location, String.valueOf(archive.getFileName()), anyName)
+        return LibertyLocations.isLocationOf(location, String.valueOf(archive.getFileName()), anyName)
                 || (anyName && !location.matches("(?i).*\\.[ejw]ar"));
     }
 
@@ -66,10 +69,10 @@ final class LibertyDeployments {
         }
         bindingElements(element).map(this::withValues).forEach(of(archive)::add);
         // by this the writer finds the element, which it points at the converted archive
-        element.attributes.put("location", String.valueOf(archive.getFileName()));
-        element.children.removeIf(child -> child.name().equals("location"));
-        List<String> rest = Stream.concat(element.attributes.keySet().stream(),
-                        element.children.stream().map(XmlElement::name)).distinct()
+        element.attributes().put("location", String.valueOf(archive.getFileName()));
+        element.children().removeIf(child -> child.name().equals("location"));
+        List<String> rest = Stream.concat(element.attributes().keySet().stream(),
+                        element.children().stream().map(XmlElement::name)).distinct()
                 .filter(name -> !name.matches(WITHOUT_BEARING)
                         && !(name.equals("autoStart") && element.get(name).equals("true"))).toList();
         if (!rest.isEmpty()) {
@@ -88,7 +91,7 @@ final class LibertyDeployments {
     }
 
     private static Stream<XmlElement> bindingElements(XmlElement application) {
-        return application.children.stream().filter(child -> child.name().matches(ServerBindings.ELEMENTS));
+        return application.children().stream().filter(child -> child.name().matches(ServerBindings.ELEMENTS));
     }
 
     /** Returns a copy for the archive's descriptors, which can hold neither a variable nor a secret. */
@@ -97,19 +100,19 @@ final class LibertyDeployments {
         if (element.name().matches("security-role|property")) {
             return copy;
         }
-        copy.attributes.putAll(element.attributes);
-        for (XmlElement child : element.children) {
+        copy.attributes().putAll(element.attributes());
+        for (XmlElement child : element.children()) {
             if (child.text().isEmpty()) {
-                copy.children.add(withValues(child));
+                copy.children().add(withValues(child));
             } else { // any attribute may also be written as a child
-                copy.attributes.put(child.name(), child.text());
+                copy.attributes().put(child.name(), child.text());
             }
         }
         String value = config.variables.peek(copy.get("value"));
         if (value.contains("${") || Secrets.holdsSecret(copy.get("name"), value)) {
-            copy.attributes.remove("value");
+            copy.attributes().remove("value");
         }
-        copy.attributes.replaceAll((name, text) ->
+        copy.attributes().replaceAll((name, text) ->
                 config.variables.take("the " + name + " of " + element.name(), text, element.source()));
         return copy;
     }

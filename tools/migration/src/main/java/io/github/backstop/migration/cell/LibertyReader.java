@@ -1,12 +1,19 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.migration.cell;
 
-import io.github.backstop.migration.application.LibertyDuration;
-import io.github.backstop.migration.application.LibertyEditor;
-import io.github.backstop.migration.application.Origin;
-import io.github.backstop.migration.application.PropertyNames;
-import io.github.backstop.migration.application.ServerRuntime;
-import io.github.backstop.migration.application.TargetServer;
+import io.github.backstop.description.application.Origin;
+import io.github.backstop.description.application.PropertyNames;
+import io.github.backstop.description.application.ServerRuntime;
+import io.github.backstop.description.application.TargetServer;
+import io.github.backstop.description.archive.Application;
+import io.github.backstop.description.archive.BeanBinding;
+import io.github.backstop.description.archive.ModuleConfig;
+import io.github.backstop.description.archive.Secrets;
+import io.github.backstop.description.archive.Source;
+import io.github.backstop.description.archive.UnreadableInputException;
+import io.github.backstop.description.archive.XmlElement;
+import io.github.backstop.migration.edit.LibertyDuration;
+import io.github.backstop.migration.edit.LibertyEditor;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -50,7 +57,7 @@ final class LibertyReader {
         this.deployments = deployments;
     }
 
-    Cell read(List<Application> applications) throws UnreadableCellException {
+    Cell read(List<Application> applications) throws UnreadableInputException {
         config.missing.forEach(include -> server.note(include.source(), "includes " + include.get("location")
                 + ", which was not found, so nothing of it is converted; put it there and migrate again"));
         server.notes.addAll(config.places.notes);
@@ -59,9 +66,9 @@ final class LibertyReader {
         config.elements("authData").forEach(data -> server.users.put(data.get("id"), value("user", data)));
         config.elements("jms(Queue|Topic)").forEach(one -> destinationsById.put(value("id", one), jndiName(one)));
         config.elements(RESOURCES).filter(this::hasProperties).forEach(this::resource);
-        if (server.resources.isEmpty() && config.alternatives.stream().flatMap(root -> root.children.stream())
+        if (server.resources.isEmpty() && config.alternatives.stream().flatMap(root -> root.children().stream())
                 .noneMatch(this::hasProperties)) {
-            throw new UnreadableCellException(server.source, "this Liberty configuration has no resource of IBM MQ's "
+            throw new UnreadableInputException(server.source, "this Liberty configuration has no resource of IBM MQ's "
                     + "adapter (properties.wmqJms)" + (config.missing.isEmpty() ? "" : ", and its include "
                     + config.missing.get(0).get("location") + " was not found"));
         }
@@ -104,9 +111,9 @@ final class LibertyReader {
     /** The archive can have any name, so an adapter also counts as IBM's if it is given IBM's properties. */
     private void adapters() {
         List<XmlElement> all = Stream.concat(config.elements.stream(),
-                config.alternatives.stream().flatMap(root -> root.children.stream())).toList();
-        Set<String> withIbmProperties = all.stream().flatMap(element -> element.children.stream())
-                .filter(child -> !Collections.disjoint(child.attributes.keySet(), IBM_PROPERTIES))
+                config.alternatives.stream().flatMap(root -> root.children().stream())).toList();
+        Set<String> withIbmProperties = all.stream().flatMap(element -> element.children().stream())
+                .filter(child -> !Collections.disjoint(child.attributes().keySet(), IBM_PROPERTIES))
                 .map(XmlElement::name)
                 .collect(Collectors.toCollection(() -> new TreeSet<>(String.CASE_INSENSITIVE_ORDER)));
         all.stream().filter(element -> element.name().equals("resourceAdapter")).forEach(adapter -> {
@@ -118,7 +125,7 @@ final class LibertyReader {
         findOtherProviders(all);
         config.elements("resourceAdapter").filter(adapter -> adapters.contains(id(adapter))
                 && !ofOtherProviders.contains(adapter.source().file())).forEach(adapter -> {
-            adapter.children.stream().filter(this::isProperties)
+            adapter.children().stream().filter(this::isProperties)
                     .forEach(properties -> copy("provider.", properties, adapterValues));
             replaced.add(adapter);
         });
@@ -156,11 +163,11 @@ final class LibertyReader {
     }
 
     private boolean hasProperties(XmlElement element) {
-        return element.children.stream().anyMatch(this::isProperties);
+        return element.children().stream().anyMatch(this::isProperties);
     }
 
     private String jndiName(XmlElement element) {
-        return value(element.attributes.containsKey("jndiName") ? "jndiName" : "id", element);
+        return value(element.attributes().containsKey("jndiName") ? "jndiName" : "id", element);
     }
 
     private void resource(XmlElement element) {
@@ -168,13 +175,13 @@ final class LibertyReader {
         Map<String, String> values = new LinkedHashMap<>();
         copy("", element, values);
         values.keySet().removeIf(name -> name.matches("(?i)id|jndiName"));
-        for (XmlElement properties : element.children.stream().filter(this::isProperties).toList()) {
+        for (XmlElement properties : element.children().stream().filter(this::isProperties).toList()) {
             Map<String, String> ofAdapter = new LinkedHashMap<>();
             copy("", properties, ofAdapter);
             rename(ofAdapter, "transactionSupport", "properties.transactionSupport"); // Liberty ignores it there
             values.putAll(ofAdapter);
         }
-        element.children.stream().filter(child -> !isProperties(child)
+        element.children().stream().filter(child -> !isProperties(child)
                 && !child.name().matches("connectionManager|(containerA|a)uthData"))
                 .forEach(child -> copy(child.name() + ".", child, values));
         Stream.of("authData", "containerAuthData").forEach(name -> nested(element, name, "authData", values)
@@ -187,7 +194,7 @@ final class LibertyReader {
                                 + user + " the same authorities");
                     }
                     String password = value("password", data);
-                    values.put("password", password.equals(Resource.HIDDEN) && !data.get("id").isEmpty()
+                    values.put("password", password.equals(Secrets.HIDDEN) && !data.get("id").isEmpty()
                             ? config.variables.newSecret(data.get("id"), data.source()) : password);
                 }));
         String kind = element.name().replaceFirst("jms", "MQ");
@@ -236,9 +243,9 @@ final class LibertyReader {
     }
 
     private void copy(String prefix, XmlElement element, Map<String, String> values) {
-        Map<String, String> all = new LinkedHashMap<>(element.attributes);
+        Map<String, String> all = new LinkedHashMap<>(element.attributes());
         // any attribute may also be written as a child
-        element.children.stream().filter(child -> !child.text().isEmpty())
+        element.children().stream().filter(child -> !child.text().isEmpty())
                 .forEach(child -> all.put(child.name(), child.text()));
         all.forEach((name, text) -> {
             String value = config.variables.attribute(name, text, element.source());
@@ -287,7 +294,6 @@ final class LibertyReader {
                     Map.of())));
         }
         return beans.isEmpty() ? List.of() : List.of(new Application("", Optional.empty(), List.of(new ModuleConfig("",
-                beans, List.of(), Map.of(), Map.of(), Set.of(), List.of(), List.of(), server.source)), List.of(),
-                        List.of()));
+                beans, List.of(), Map.of(), Map.of(), Set.of(), List.of(), List.of(), server.source)), List.of()));
     }
 }

@@ -1,12 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.migration.cell;
 
-import io.github.backstop.migration.application.EnvironmentVariable;
-import io.github.backstop.migration.application.LibertyFeatures;
-import io.github.backstop.migration.application.Namespace;
-import io.github.backstop.migration.application.Origin;
-import io.github.backstop.migration.application.Origin.ConfigElement;
-import io.github.backstop.migration.application.PostgresAdvice;
+import io.github.backstop.description.application.EnvironmentVariable;
+import io.github.backstop.description.application.LibertyFeatures;
+import io.github.backstop.description.application.Namespace;
+import io.github.backstop.description.application.Origin;
+import io.github.backstop.description.application.Origin.ConfigElement;
+import io.github.backstop.description.application.PostgresAdvice;
+import io.github.backstop.description.archive.Secrets;
+import io.github.backstop.description.archive.XmlElement;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -102,14 +104,14 @@ final class LibertyRemainder {
     }
 
     private static Stream<String> values(XmlElement element) {
-        return Stream.concat(element.attributes.values().stream(), element.children.stream()
+        return Stream.concat(element.attributes().values().stream(), element.children().stream()
                 .flatMap(LibertyRemainder::values));
     }
 
     /** Returns the expressions within secrets, because their variables are secrets too. */
     private static Stream<String> secretValues(XmlElement element) {
         List<String> expressions = new ArrayList<>();
-        element.attributes.forEach((name, value) -> {
+        element.attributes().forEach((name, value) -> {
             if (isSecret(element, name, value)) {
                 InputVariables.replace(value, body -> {
                     expressions.add("${" + body + "}");
@@ -117,7 +119,7 @@ final class LibertyRemainder {
                 });
             }
         });
-        return Stream.concat(expressions.stream(), element.children.stream().flatMap(LibertyRemainder::secretValues));
+        return Stream.concat(expressions.stream(), element.children().stream().flatMap(LibertyRemainder::secretValues));
     }
 
     /** A variable, a property or a JNDI entry says in its name what its value is. */
@@ -133,7 +135,7 @@ final class LibertyRemainder {
     /** @param secretValue whether its value is a secret, as that of a variable that is used as a password */
     private ConfigElement copy(XmlElement element, boolean secretValue) {
         Map<String, String> attributes = new LinkedHashMap<>();
-        element.attributes.forEach((name, value) -> {
+        element.attributes().forEach((name, value) -> {
             boolean secret = secretValue && name.matches(VALUE);
             attributes.put(name, name.equals("classProviderRef") ? Stream.of(value.split("\\s*,\\s*", -1))
                     .map(id -> adapters.contains(id) ? "backstop" : id).collect(Collectors.joining(","))
@@ -147,7 +149,7 @@ final class LibertyRemainder {
         // any attribute may also be written as a child
         boolean secretChild = secretValue || namesSecret(element);
         return new ConfigElement(element.name(), attributes,
-                masked(element, element.name(), element.text(), secretValue), element.children.stream()
+                masked(element, element.name(), element.text(), secretValue), element.children().stream()
                         .map(child -> copy(child, secretChild && child.name().matches(VALUE))).toList());
     }
 

@@ -1,11 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.migration.cell;
 
+import io.github.backstop.description.application.EnvironmentVariable;
+import io.github.backstop.description.application.Origin;
+import io.github.backstop.description.archive.Limits;
+import io.github.backstop.description.archive.UnreadableInputException;
+import io.github.backstop.description.archive.XmlElement;
+import io.github.backstop.description.archive.XmlFile;
 import io.github.backstop.formats.text.ByteOrderMark;
 import io.github.backstop.formats.text.TextFormat;
 import io.github.backstop.formats.text.TextReader;
-import io.github.backstop.migration.application.EnvironmentVariable;
-import io.github.backstop.migration.application.Origin;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -53,7 +57,7 @@ final class LibertyVariables {
     private final Map<String, Value> values = new HashMap<>();
     private final Map<String, Value> defaults = new HashMap<>();
 
-    LibertyVariables(Path directory, Limits.Total total) throws UnreadableCellException {
+    LibertyVariables(Path directory, Limits.Total total) throws UnreadableInputException {
         this.directory = directory;
         this.total = total;
         for (Path file : existing("server.env", "../../../etc", "../../shared", "")) {
@@ -76,7 +80,7 @@ final class LibertyVariables {
     }
 
     /** A mounted secret may also hold a key store. */
-    private void variable(String name, Path file) throws UnreadableCellException {
+    private void variable(String name, Path file) throws UnreadableInputException {
         total.add(file);
         try {
             put(files, name, TextReader.readString(file, VALUE).strip(), file);
@@ -96,7 +100,7 @@ final class LibertyVariables {
     }
 
     /** Every character of a value is literal. */
-    private void environment(Path file) throws UnreadableCellException {
+    private void environment(Path file) throws UnreadableInputException {
         String text = read(file);
         boolean expands = text.lines().anyMatch(line -> line.matches("#\\s*enable_variable_expansion\\s*"));
         if (expands) {
@@ -111,7 +115,7 @@ final class LibertyVariables {
     }
 
     /** The including file wins. */
-    private void bootstrap(Path file, int depth) throws UnreadableCellException {
+    private void bootstrap(Path file, int depth) throws UnreadableInputException {
         Map<String, String> own = new HashMap<>(Files.isRegularFile(file) ? load(file) : Map.of());
         // Liberty removes double quotes around a value here.
         own.replaceAll((name, value) -> value.replaceFirst("(?s)^\\s*\"(.*)\"\\s*$", "$1"));
@@ -128,7 +132,7 @@ final class LibertyVariables {
         own.forEach((name, value) -> put(properties, name, value, file));
     }
 
-    private void options(Path file) throws UnreadableCellException {
+    private void options(Path file) throws UnreadableInputException {
         List<String> names = new ArrayList<>();
         read(file).lines().map(String::strip).filter(line -> line.startsWith("-")).map(line -> line.split("=", 2))
                 .forEach(pair -> {
@@ -159,7 +163,7 @@ final class LibertyVariables {
     }
 
     /** Reads the bytes as Liberty does: as ISO 8859-1 with escapes. */
-    private Map<String, String> load(Path file) throws UnreadableCellException {
+    private Map<String, String> load(Path file) throws UnreadableInputException {
         total.add(file);
         Properties loaded = new Properties();
         try {
@@ -171,17 +175,17 @@ final class LibertyVariables {
             }
             loaded.load(new ByteArrayInputStream(bytes));
         } catch (IOException | IllegalArgumentException e) {
-            throw new UnreadableCellException(directory.relativize(file) + ": cannot be read: " + e.getMessage());
+            throw new UnreadableInputException(directory.relativize(file) + ": cannot be read: " + e.getMessage());
         }
         return loaded.stringPropertyNames().stream().collect(Collectors.toMap(key -> key, loaded::getProperty));
     }
 
-    private String read(Path file) throws UnreadableCellException {
+    private String read(Path file) throws UnreadableInputException {
         total.add(file);
         try {
             return TextReader.readString(file, TEXT);
         } catch (IOException e) {
-            throw new UnreadableCellException(directory.relativize(file) + ": cannot be read: " + e.getMessage());
+            throw new UnreadableInputException(directory.relativize(file) + ": cannot be read: " + e.getMessage());
         }
     }
 
@@ -198,9 +202,9 @@ final class LibertyVariables {
         String name = variable.get("name");
         if (ignoreConflict && (values.containsKey(name) || defaults.containsKey(name))) {
             return false;
-        } else if (variable.attributes.containsKey("value")) {
+        } else if (variable.attributes().containsKey("value")) {
             values.put(name, new Value(variable.get("value"), "from " + variable.source()));
-        } else if (variable.attributes.containsKey("defaultValue")) {
+        } else if (variable.attributes().containsKey("defaultValue")) {
             defaults.put(name, new Value(variable.get("defaultValue"), "its default in " + variable.source()));
         }
         return true;

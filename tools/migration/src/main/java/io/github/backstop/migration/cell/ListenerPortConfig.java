@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.migration.cell;
 
+import io.github.backstop.description.archive.FlatAttributes;
+import io.github.backstop.description.archive.Source;
+import io.github.backstop.description.archive.XmlElement;
 import java.util.Map;
 import java.util.Objects;
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.migration.cell;
 
+import io.github.backstop.description.archive.Source;
 import java.util.Map;
 
 /**
@@ -11,8 +12,6 @@ import java.util.Map;
  * @param maximum    of its connection pool; empty if it does not say
  */
 public record Resource(String jndiName, String kind, Map<String, String> values, String maximum, Source source) {
-    /** Stands for the value of a password or another secret. */
-    public static final String HIDDEN = "(hidden)";
     /** Prefix of the kind of a resource that has no JNDI name, or repeats one within its scope. */
     static final String UNBOUND = "unbound ";
 

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.migration.cell;
 
+import io.github.backstop.description.archive.FlatAttributes;
+import io.github.backstop.description.archive.XmlElement;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -15,7 +17,7 @@ final class ResourceReader {
 
     static List<Resource> read(XmlElement root) {
         List<Resource> resources = new ArrayList<>();
-        for (XmlElement provider : root.name().equals("XMI") ? root.children : List.of(root)) {
+        for (XmlElement provider : root.name().equals("XMI") ? root.children() : List.of(root)) {
             if (provider.is("JDBCProvider")) {
                 resources.addAll(DataSourceReader.read(provider));
             }
@@ -27,7 +29,7 @@ final class ResourceReader {
             Map<String, String> inherited = new LinkedHashMap<>();
             provider.children("propertySet").forEach(set ->
                     FlatAttributes.of(set).forEach((name, value) -> inherited.put("provider." + name, value)));
-            for (XmlElement element : provider.children) {
+            for (XmlElement element : provider.children()) {
                 String kind = switch (element.name()) {
                     case "j2cActivationSpec" -> mq ? "MQActivationSpec" : "J2CActivationSpec";
                     case "j2cAdminObjects", "factories" ->

@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.migration.cell;
 
-import io.github.backstop.migration.application.Origin;
-import io.github.backstop.migration.application.ServerRuntime;
-import io.github.backstop.migration.application.TargetServer;
+import io.github.backstop.description.application.Origin;
+import io.github.backstop.description.application.ServerRuntime;
+import io.github.backstop.description.application.TargetServer;
+import io.github.backstop.description.archive.Secrets;
+import io.github.backstop.description.archive.Source;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;

@@ -1,10 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.migration.cell;
 
-import io.github.backstop.migration.application.ConfigEditor;
-import io.github.backstop.migration.application.Namespace;
-import io.github.backstop.migration.application.Origin;
-import io.github.backstop.migration.application.ServerRuntime;
+import io.github.backstop.description.application.Namespace;
+import io.github.backstop.description.application.Origin;
+import io.github.backstop.description.application.ServerRuntime;
+import io.github.backstop.description.archive.Application;
+import io.github.backstop.description.archive.BeanBinding;
+import io.github.backstop.description.archive.Source;
+import io.github.backstop.migration.edit.ConfigEditor;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -61,7 +64,7 @@ final class ServerInput {
     /** Returns the cell of an archive alone. */
     Cell cell(List<Application> applications, ServerRuntime runtime, boolean ibmAdapter) {
         return cell(applications, new Origin(Origin.Type.ARCHIVE, Namespace.JAKARTA, notes, Set.of(),
-                Origin.Liberty.NONE, Map.of(), Map.of(name(), runtime), Optional.empty(), ibmAdapter));
+                Origin.Liberty.NONE, Map.of(), Map.of(name(), runtime), ibmAdapter), Optional.empty());
     }
 
     /** Returns the cell of a server's configuration. */
@@ -69,13 +72,13 @@ final class ServerInput {
               InputVariables variables, ServerRuntime runtime, ConfigEditor editor) {
         notes.addAll(variables.notes());
         return cell(applications, new Origin(type, namespace, notes, keptNames, liberty, variables.variables(),
-                Map.of(name(), runtime), Optional.of(editor), true));
+                Map.of(name(), runtime), true), Optional.of(editor));
     }
 
-    private Cell cell(List<Application> applications, Origin origin) {
+    private Cell cell(List<Application> applications, Origin origin, Optional<ConfigEditor> editor) {
         ServerConfig server = new ServerConfig("", name(), "", ports, Map.of(), List.of(), source);
-        return new Cell(name(), List.of(server), Map.of(server.path(), resources), applications, new Security(users),
-                origin);
+        return new Cell(name(), List.of(server), Map.of(server.path(), resources), applications, Map.of(),
+                new Security(users), origin, editor);
     }
 
     private String name() {

@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.migration.cell;
 
-import io.github.backstop.migration.application.ServerRuntime;
-import io.github.backstop.migration.application.TargetServer;
+import io.github.backstop.description.application.ServerRuntime;
+import io.github.backstop.description.application.TargetServer;
+import io.github.backstop.description.archive.XmlElement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -70,7 +71,7 @@ final class WebSphereRuntime {
 
     /** @param prefixes those that a lookup puts before a name of this scope */
     void nameBindings(XmlElement root, List<String> prefixes) {
-        for (XmlElement binding : root.name().equals("XMI") ? root.children : List.of(root)) {
+        for (XmlElement binding : root.name().equals("XMI") ? root.children() : List.of(root)) {
             List<String> names = prefixes.stream().map(prefix -> prefix + value(binding, "nameInNameSpace")).toList();
             if (binding.is("StringNameSpaceBinding")) {
                 settings.bind(names, value(binding, "stringToBind"), binding.source());

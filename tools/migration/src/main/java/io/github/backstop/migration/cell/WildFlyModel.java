@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.migration.cell;
 
-import io.github.backstop.migration.application.EnvironmentVariable;
+import io.github.backstop.description.application.EnvironmentVariable;
+import io.github.backstop.description.archive.Source;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;

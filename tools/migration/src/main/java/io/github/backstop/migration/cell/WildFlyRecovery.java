@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.migration.cell;
 
-import io.github.backstop.migration.application.Origin;
+import io.github.backstop.description.application.Origin;
 import io.github.backstop.migration.cell.WildFlyModel.Entry;
 import java.util.ArrayList;
 import java.util.List;

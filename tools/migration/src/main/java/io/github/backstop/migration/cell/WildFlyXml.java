@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.migration.cell;
 
-import io.github.backstop.migration.application.PostgresAdvice;
+import io.github.backstop.description.application.PostgresAdvice;
+import io.github.backstop.description.archive.UnreadableInputException;
+import io.github.backstop.description.archive.XmlElement;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -24,11 +26,11 @@ final class WildFlyXml {
 
     private WildFlyXml() { }
 
-    static WildFlyModel read(XmlElement root) throws UnreadableCellException {
+    static WildFlyModel read(XmlElement root) throws UnreadableInputException {
         List<XmlElement> profiles = root.descendants("profile")
                 .filter(profile -> profile.descendants("resource-adapter").findAny().isPresent()).toList();
         if (profiles.size() > 1) {
-            throw new UnreadableCellException(profiles.get(1).source(), "several profiles have resource adapters; "
+            throw new UnreadableInputException(profiles.get(1).source(), "several profiles have resource adapters; "
                     + "pass a copy with one of them");
         }
         WildFlyXml reader = new WildFlyXml();
@@ -49,14 +51,14 @@ final class WildFlyXml {
                 "default-resource-adapter-name", mdb.get("resource-adapter-ref", "resource-adapter-name"),
                 "default-mdb-instance-pool", mdb.get("bean-instance-pool-ref", "pool-name")), mdb.source()));
         profile.descendants("coordinator-environment").forEach(coordinator -> model.put(
-                List.of("subsystem", "transactions"), coordinator.attributes, coordinator.source()));
+                List.of("subsystem", "transactions"), coordinator.attributes(), coordinator.source()));
         profile.descendants("strict-max-pool").forEach(pool -> model.put(List.of("subsystem", "ejb3",
-                "strict-max-bean-instance-pool", pool.get("name")), pool.attributes, pool.source()));
+                "strict-max-bean-instance-pool", pool.get("name")), pool.attributes(), pool.source()));
         profile.children("subsystem").filter(one -> one.descendants("resource-adapter").findAny().isEmpty()).findFirst()
                 .ifPresent(first -> model.others.put("other subsystems", first.source()));
         Stream.of("datasource", "xa-datasource", "mail-session").flatMap(profile::descendants)
                 .forEach(resource -> model.otherJndiNames.add(resource.get("jndi-name")));
-        profile.descendants("bindings").flatMap(bindings -> bindings.children.stream())
+        profile.descendants("bindings").flatMap(bindings -> bindings.children().stream())
                 .forEach(binding -> model.otherJndiNames.add(binding.get("name")));
         profile.descendants("xa-datasource-class").filter(type -> type.text().equals(PostgresAdvice.DRIVER_CLASS))
                 .forEach(type -> model.problems.put(type.source(), PostgresAdvice.TEXT));
@@ -73,9 +75,9 @@ final class WildFlyXml {
     }
 
     private void resource(List<String> address, XmlElement element) {
-        Map<String, String> attributes = model.put(address, element.attributes, element.source()).attributes();
+        Map<String, String> attributes = model.put(address, element.attributes(), element.source()).attributes();
         attributes.keySet().removeAll(Set.of("id", "pool-name"));
-        for (XmlElement child : element.children) {
+        for (XmlElement child : element.children()) {
             if (child.name().equals("config-property")) {
                 model.put(WildFlyModel.address(address, "config-properties", child.get("name")),
                         Map.of("value", child.text()), child.source());
@@ -91,13 +93,13 @@ final class WildFlyXml {
             return;
         }
         String prefix = PREFIXES.getOrDefault(element.name(), outer);
-        element.attributes.forEach((name, value) -> attributes.put(inModel(prefix + name), value));
-        if (element.children.isEmpty() && !element.text().isEmpty()) {
+        element.attributes().forEach((name, value) -> attributes.put(inModel(prefix + name), value));
+        if (element.children().isEmpty() && !element.text().isEmpty()) {
             attributes.put(inModel(prefix + element.name()), element.text());
         } else if (MARKERS.contains(element.name())) {
             attributes.put(inModel(prefix + element.name()), "true");
         }
-        element.children.forEach(child -> flatten(prefix, child, attributes));
+        element.children().forEach(child -> flatten(prefix, child, attributes));
     }
 
     private static String inModel(String name) {

@@ -1,14 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.migration.plan;
 
-import io.github.backstop.migration.application.JndiNames;
-import io.github.backstop.migration.cell.Application;
-import io.github.backstop.migration.cell.ModuleConfig;
-import io.github.backstop.migration.cell.Reference;
+import io.github.backstop.description.application.JndiNames;
+import io.github.backstop.description.archive.Application;
+import io.github.backstop.description.archive.ModuleConfig;
+import io.github.backstop.description.archive.Reference;
+import io.github.backstop.description.plan.ApplicationPlan;
+import io.github.backstop.description.plan.ApplicationPlan.BoundReference;
+import io.github.backstop.description.plan.ApplicationPlan.ModulePlan;
+import io.github.backstop.description.plan.ApplicationPlan.Target;
 import io.github.backstop.migration.cell.Resource;
-import io.github.backstop.migration.plan.ApplicationPlan.BoundReference;
-import io.github.backstop.migration.plan.ApplicationPlan.ModulePlan;
-import io.github.backstop.migration.plan.ApplicationPlan.Target;
 import io.github.backstop.migration.plan.Finding.Kind;
 import java.util.List;
 import java.util.Optional;
@@ -27,7 +28,7 @@ final class Applications {
     }
 
     ApplicationPlan plan(Application application) {
-        application.resources().forEach(resource -> resources.leave(resource, "it is defined within "
+        resources.ownResources(application).forEach(resource -> resources.leave(resource, "it is defined within "
                 + application.name() + ", where it overrides any resource of the server with that name"));
         List<ModulePlan> modules = application.modules().stream()
                 .map(module -> module(application.name(), module)).toList();

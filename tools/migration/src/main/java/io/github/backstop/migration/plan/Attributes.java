@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.migration.plan;
 
-import io.github.backstop.migration.application.AdapterRules;
+import io.github.backstop.description.application.AdapterRules;
+import io.github.backstop.description.archive.Source;
 import io.github.backstop.migration.cell.Resource;
-import io.github.backstop.migration.cell.Source;
 import io.github.backstop.migration.plan.Finding.Kind;
 import java.util.HashMap;
 import java.util.LinkedHashMap;

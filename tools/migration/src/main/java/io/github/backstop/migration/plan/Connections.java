@@ -4,15 +4,10 @@ package io.github.backstop.migration.plan;
 import io.github.backstop.migration.plan.Finding.Kind;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /** Where the queue manager is, by a connection factory or an activation specification of IBM MQ. */
 final class Connections {
-    /** The properties of an address. */
-    static final Set<String> ADDRESS = Set.of("ccdtURL", "connectionNameList", "hostName", "port", "channel",
-            "queueManager");
-
     private Connections() { }
 
     static Map<String, String> of(Attributes from) {

@@ -1,8 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.migration.plan;
 
-import io.github.backstop.migration.application.EnvironmentVariable;
-import io.github.backstop.migration.application.Origin;
+import io.github.backstop.description.application.EnvironmentVariable;
+import io.github.backstop.description.application.Origin;
+import io.github.backstop.description.archive.Secrets;
+import io.github.backstop.description.plan.Placeholder;
+import io.github.backstop.description.plan.UniqueNames;
 import io.github.backstop.migration.cell.Resource;
 import io.github.backstop.migration.cell.Security;
 import io.github.backstop.migration.cell.ServerConfig;
@@ -46,10 +49,10 @@ final class Credentials {
             Optional<Placeholder> kept = kept(name, value, from);
             if (kept.isPresent()) {
                 secrets.put(name, kept.get());
-            } else if (origin.isUnresolved(value) || value.equals(Resource.HIDDEN)) {
+            } else if (origin.isUnresolved(value) || value.equals(Secrets.HIDDEN)) {
                 secrets.put(name, placeholder(jndiName + "_" + name, name + " of " + from.subject(), value));
                 from.report(Kind.VARIABLE, "has " + name + "=" + value + ", which "
-                        + (value.equals(Resource.HIDDEN) ? "holds a secret" : "cannot be resolved") + "; fill in "
+                        + (value.equals(Secrets.HIDDEN) ? "holds a secret" : "cannot be resolved") + "; fill in "
                         + secrets.get(name).variable() + " in secrets.env");
             }
         });

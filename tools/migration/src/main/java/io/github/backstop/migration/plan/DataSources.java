@@ -1,11 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.migration.plan;
 
-import io.github.backstop.migration.application.Change;
-import io.github.backstop.migration.application.DatabaseVendor;
-import io.github.backstop.migration.application.DriverClass;
-import io.github.backstop.migration.application.TargetServer;
-import io.github.backstop.migration.application.XaWrapper;
+import io.github.backstop.description.application.Change;
+import io.github.backstop.description.application.DatabaseVendor;
+import io.github.backstop.description.application.DriverClass;
+import io.github.backstop.description.application.TargetServer;
+import io.github.backstop.description.application.XaWrapper;
+import io.github.backstop.description.plan.DataSourcePlan;
+import io.github.backstop.description.plan.Placeholder;
+import io.github.backstop.description.plan.PoolPlan;
+import io.github.backstop.description.plan.UniqueNames;
 import io.github.backstop.migration.cell.Resource;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,8 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.migration.plan;
 
-import io.github.backstop.migration.application.AdapterRules;
-import io.github.backstop.migration.application.Origin;
+import io.github.backstop.description.application.AdapterRules;
+import io.github.backstop.description.application.Origin;
+import io.github.backstop.description.plan.DestinationPlan;
+import io.github.backstop.description.plan.Placeholder;
+import io.github.backstop.description.plan.PortPlan;
 import io.github.backstop.migration.cell.Resource;
 import io.github.backstop.migration.plan.Finding.Kind;
 import java.util.LinkedHashMap;

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.migration.plan;
 
-import io.github.backstop.migration.plan.DataSourcePlan.DriverJar;
+import io.github.backstop.description.plan.DataSourcePlan.DriverJar;
+import io.github.backstop.description.plan.UniqueNames;
 import io.github.backstop.migration.plan.Finding.Kind;
 import java.io.File;
 import java.util.ArrayList;

@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.migration.plan;
 
-import io.github.backstop.migration.application.DatabaseVendor;
-import io.github.backstop.migration.application.DriverClass;
+import io.github.backstop.description.application.DatabaseVendor;
+import io.github.backstop.description.application.DriverClass;
+import io.github.backstop.description.plan.Placeholder;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.migration.plan;
 
-import io.github.backstop.migration.cell.Source;
+import io.github.backstop.description.archive.Source;
 
 /**
  * What an administrator has to know: a setting without equivalent, or one that is wrong in the cell already.

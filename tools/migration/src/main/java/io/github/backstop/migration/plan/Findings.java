@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.migration.plan;
 
-import io.github.backstop.migration.cell.Source;
+import io.github.backstop.description.archive.Source;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;

@@ -1,16 +1,19 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.migration.plan;
 
-import io.github.backstop.migration.application.Namespace;
-import io.github.backstop.migration.application.Origin;
-import io.github.backstop.migration.application.ServerSetup;
-import io.github.backstop.migration.cell.Application;
-import io.github.backstop.migration.cell.BeanBinding;
+import io.github.backstop.description.application.Namespace;
+import io.github.backstop.description.application.Origin;
+import io.github.backstop.description.application.ServerSetup;
+import io.github.backstop.description.archive.Application;
+import io.github.backstop.description.archive.BeanBinding;
+import io.github.backstop.description.archive.Source;
+import io.github.backstop.description.plan.ApplicationPlan;
+import io.github.backstop.description.plan.PortPlan;
 import io.github.backstop.migration.cell.Cell;
 import io.github.backstop.migration.cell.ListenerPortConfig;
 import io.github.backstop.migration.cell.Resource;
 import io.github.backstop.migration.cell.ServerConfig;
-import io.github.backstop.migration.cell.Source;
+import io.github.backstop.migration.edit.ConfigEditor;
 import io.github.backstop.migration.plan.Finding.Kind;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -90,10 +93,12 @@ public final class Planner {
                 findings.add(Kind.NAME_TAKEN, new Source(clash.file(), 1), "the script " + clash.text()));
         expressions(ports, applications);
         members();
-        ServerSetup rest = setup.setup(installed, setup.editPlan(ports, applications, namespace));
-        rest.edits().ifPresent(edits -> resources.reportRefusalsOfEditedFiles());
+        ServerSetup rest = setup.setup(installed);
+        Optional<ConfigEditor.Edits> edits = cell.editor()
+                .flatMap(editor -> setup.edit(editor, setup.editPlan(ports, applications, namespace)));
+        edits.ifPresent(any -> resources.reportRefusalsOfEditedFiles());
         return new ServerPlan(server, ports, resources.factories.all(), findings.list(), resources.destinations.all(),
-                applications, findings.remarks(), resources.dataSources.all(), cell.origin(), namespace, rest);
+                applications, findings.remarks(), resources.dataSources.all(), cell.origin(), namespace, rest, edits);
     }
 
     private PortPlan port(ListenerPortConfig port, List<BeanBinding> beans) {

@@ -1,12 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.migration.plan;
 
-import io.github.backstop.migration.application.AdapterRules;
-import io.github.backstop.migration.application.Change;
-import io.github.backstop.migration.application.EnvironmentVariable;
-import io.github.backstop.migration.application.Origin;
-import io.github.backstop.migration.application.TargetServer;
-import io.github.backstop.migration.cell.BeanBinding;
+import io.github.backstop.description.application.AdapterRules;
+import io.github.backstop.description.application.Change;
+import io.github.backstop.description.application.EnvironmentVariable;
+import io.github.backstop.description.application.Origin;
+import io.github.backstop.description.application.TargetServer;
+import io.github.backstop.description.archive.BeanBinding;
+import io.github.backstop.description.plan.PortPlan;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.HashMap;

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.migration.plan;
 
+import io.github.backstop.description.archive.Source;
 import io.github.backstop.migration.cell.ListenerPortConfig;
 import io.github.backstop.migration.cell.Resource;
 import io.github.backstop.migration.cell.ServerConfig;
-import io.github.backstop.migration.cell.Source;
 import io.github.backstop.migration.plan.Finding.Kind;
 import java.util.LinkedHashMap;
 import java.util.Map;

@@ -4,7 +4,7 @@ package io.github.backstop.migration.plan;
 import static io.github.backstop.migration.plan.Rule.carry;
 import static io.github.backstop.migration.plan.Rule.expect;
 
-import io.github.backstop.migration.application.Origin;
+import io.github.backstop.description.application.Origin;
 import java.util.List;
 import java.util.stream.Stream;
 

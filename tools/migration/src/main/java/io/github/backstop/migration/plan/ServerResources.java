@@ -1,17 +1,20 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.migration.plan;
 
-import io.github.backstop.migration.application.AdapterRules;
-import io.github.backstop.migration.application.DefinedResources;
-import io.github.backstop.migration.application.DestinationDefinition;
-import io.github.backstop.migration.application.JndiNames;
-import io.github.backstop.migration.application.Origin;
-import io.github.backstop.migration.cell.BeanBinding;
+import io.github.backstop.description.application.AdapterRules;
+import io.github.backstop.description.application.DefinedResources;
+import io.github.backstop.description.application.DestinationDefinition;
+import io.github.backstop.description.application.JndiNames;
+import io.github.backstop.description.application.Origin;
+import io.github.backstop.description.archive.Application;
+import io.github.backstop.description.archive.BeanBinding;
+import io.github.backstop.description.archive.Source;
+import io.github.backstop.description.plan.UniqueNames;
 import io.github.backstop.migration.cell.Cell;
 import io.github.backstop.migration.cell.ListenerPortConfig;
 import io.github.backstop.migration.cell.Resource;
 import io.github.backstop.migration.cell.ServerConfig;
-import io.github.backstop.migration.cell.Source;
+import io.github.backstop.migration.edit.ConfigEditor;
 import io.github.backstop.migration.plan.Finding.Kind;
 import java.util.HashMap;
 import java.util.List;
@@ -121,5 +124,13 @@ final class ServerResources {
                     + " is defined at no scope that " + server.path() + " sees; define it and migrate again");
         }
         return found;
+    }
+
+    Optional<ConfigEditor> editor() {
+        return cell.editor();
+    }
+
+    List<Resource> ownResources(Application application) {
+        return cell.ownResources(application);
     }
 }

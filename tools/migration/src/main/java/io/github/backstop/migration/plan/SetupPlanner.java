@@ -1,18 +1,20 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.migration.plan;
 
-import io.github.backstop.migration.application.ConfigEditor;
-import io.github.backstop.migration.application.EditPlan;
-import io.github.backstop.migration.application.Namespace;
-import io.github.backstop.migration.application.Origin;
-import io.github.backstop.migration.application.ProductionProfile;
-import io.github.backstop.migration.application.ServerRuntime;
-import io.github.backstop.migration.application.ServerSetup;
-import io.github.backstop.migration.application.TargetServer;
-import io.github.backstop.migration.cell.Application;
-import io.github.backstop.migration.cell.ModuleConfig;
+import io.github.backstop.description.application.Namespace;
+import io.github.backstop.description.application.Origin;
+import io.github.backstop.description.application.ProductionProfile;
+import io.github.backstop.description.application.ServerRuntime;
+import io.github.backstop.description.application.ServerSetup;
+import io.github.backstop.description.application.TargetServer;
+import io.github.backstop.description.archive.Application;
+import io.github.backstop.description.archive.ModuleConfig;
+import io.github.backstop.description.archive.Source;
+import io.github.backstop.description.plan.ApplicationPlan;
+import io.github.backstop.description.plan.PortPlan;
 import io.github.backstop.migration.cell.ServerConfig;
-import io.github.backstop.migration.cell.Source;
+import io.github.backstop.migration.edit.ConfigEditor;
+import io.github.backstop.migration.edit.EditPlan;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -77,13 +79,13 @@ final class SetupPlanner {
                 .distinct().toList());
     }
 
-    ServerSetup setup(List<Application> applications, EditPlan plan) {
+    ServerSetup setup(List<Application> applications) {
         ServerRuntime runtime = origin.runtime(server.path());
         Map<TargetServer, Integer> timeouts = new HashMap<>();
         runtime.timeout().ifPresent(seconds -> origin.others().forEach(target -> timeouts.put(target, seconds)));
         applications.stream().flatMap(application -> application.modules().stream())
                 .forEach(module -> beanTimeouts(module, timeouts));
-        return new ServerSetup(runtime, timeouts, production, origin.editor().flatMap(editor -> edit(editor, plan)));
+        return new ServerSetup(runtime, timeouts, production);
     }
 
     /** Only Liberty reads a bean's own timeout. On the others, the server's must be long enough for every bean. */
@@ -97,7 +99,7 @@ final class SetupPlanner {
         });
     }
 
-    private Optional<ConfigEditor.Edits> edit(ConfigEditor editor, EditPlan plan) {
+    Optional<ConfigEditor.Edits> edit(ConfigEditor editor, EditPlan plan) {
         Namespace namespace = plan.namespace();
         if (namespace != origin.namespace()) {
             findings.add(Finding.Kind.EDITED, server.source(), "the input is for " + origin.namespace() + ", so its "

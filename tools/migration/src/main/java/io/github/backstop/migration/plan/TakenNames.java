@@ -1,10 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.migration.plan;
 
-import io.github.backstop.migration.application.Change;
-import io.github.backstop.migration.application.JndiNames;
-import io.github.backstop.migration.application.Namespace;
-import io.github.backstop.migration.application.TargetServer;
+import io.github.backstop.description.application.Change;
+import io.github.backstop.description.application.JndiNames;
+import io.github.backstop.description.application.Namespace;
+import io.github.backstop.description.application.TargetServer;
+import io.github.backstop.description.plan.DataSourcePlan;
+import io.github.backstop.description.plan.DestinationPlan;
+import io.github.backstop.description.plan.PoolPlan;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.migration.plan;
 
-import io.github.backstop.migration.cell.BeanBinding;
+import io.github.backstop.description.archive.BeanBinding;
 import io.github.backstop.migration.cell.ListenerPortConfig;
 import io.github.backstop.migration.plan.Finding.Kind;
 import io.github.backstop.port.rules.PortKind;

@@ -1,17 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.migration.plan;
 
-import io.github.backstop.migration.application.AdapterRules;
-import io.github.backstop.migration.application.Change;
-import io.github.backstop.migration.application.JndiNames;
-import io.github.backstop.migration.application.ModuleMessaging.Use;
-import io.github.backstop.migration.application.Origin;
-import io.github.backstop.migration.application.UnreadFiles;
-import io.github.backstop.migration.cell.Application;
-import io.github.backstop.migration.cell.BeanBinding;
-import io.github.backstop.migration.cell.ModuleConfig;
-import io.github.backstop.migration.cell.Reference;
-import io.github.backstop.migration.cell.Source;
+import io.github.backstop.description.application.AdapterRules;
+import io.github.backstop.description.application.Change;
+import io.github.backstop.description.application.JndiNames;
+import io.github.backstop.description.application.ModuleMessaging.Use;
+import io.github.backstop.description.application.Origin;
+import io.github.backstop.description.application.UnreadFiles;
+import io.github.backstop.description.archive.Application;
+import io.github.backstop.description.archive.BeanBinding;
+import io.github.backstop.description.archive.ModuleConfig;
+import io.github.backstop.description.archive.Reference;
+import io.github.backstop.description.archive.Source;
+import io.github.backstop.description.plan.PortPlan;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -48,7 +49,7 @@ final class UnsettledMessaging {
         }
         application.modules().forEach(module -> module.beans().forEach(bean -> properties(bean, ports.get(bean),
                 module.components().messaging().propertyFiles().getOrDefault(bean.bean(), Map.of()))));
-        application.resources().stream().filter(resource -> !resource.isDataSource()).forEach(resource -> changes.add(
+        resources.ownResources(application).stream().filter(own -> !own.isDataSource()).forEach(resource -> changes.add(
                 new Change(resource.source().file(), "defines " + resource.jndiName() + " for itself, which is not "
                         + "carried over; define it for the server, and migrate again")));
         changes.addAll(application.contents().unread().alternatives(application.modules().stream()

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.migration.write;
 
-import io.github.backstop.migration.application.LibertyFeatures;
-import io.github.backstop.migration.application.Namespace;
-import io.github.backstop.migration.application.Origin;
-import io.github.backstop.migration.plan.PortPlan;
+import io.github.backstop.description.application.LibertyFeatures;
+import io.github.backstop.description.application.Namespace;
+import io.github.backstop.description.application.Origin;
+import io.github.backstop.description.plan.PortPlan;
 import io.github.backstop.migration.plan.ServerPlan;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,7 +26,7 @@ public final class Advice {
             lines.add("BSTP2405I to outlast outages, consider --profile production, or retryFor=900 with BOTHRESH(0); "
                     + "one session then keeps the order");
         }
-        plan.setup().edits().ifPresent(edits -> lines.add("BSTP2413I to stay on this kind of server, compare edited/ "
+        plan.edits().ifPresent(edits -> lines.add("BSTP2413I to stay on this kind of server, compare edited/ "
                 + "with " + edits.root() + ", copy it there, and " + edits.installation()
                 + (plan.origin().type() == Origin.Type.WILDFLY && !plan.applications().isEmpty()
                         ? ". Deploy the applications of edited-apps/" : "")

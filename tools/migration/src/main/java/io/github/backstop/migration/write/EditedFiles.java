@@ -1,14 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.migration.write;
 
-import io.github.backstop.migration.application.ConfigEditor;
-import io.github.backstop.migration.application.EditPlan;
-import io.github.backstop.migration.application.Namespace;
-import io.github.backstop.migration.application.Origin;
-import io.github.backstop.migration.application.WildFlyBeans;
-import io.github.backstop.migration.cell.BeanBinding;
-import io.github.backstop.migration.plan.ApplicationPlan;
-import io.github.backstop.migration.plan.PortPlan;
+import io.github.backstop.description.application.Namespace;
+import io.github.backstop.description.application.Origin;
+import io.github.backstop.description.application.WildFlyBeans;
+import io.github.backstop.description.archive.BeanBinding;
+import io.github.backstop.description.plan.ApplicationPlan;
+import io.github.backstop.description.plan.PortPlan;
+import io.github.backstop.description.write.ArchiveCopy;
+import io.github.backstop.migration.edit.ConfigEditor;
+import io.github.backstop.migration.edit.EditPlan;
 import io.github.backstop.migration.plan.ServerPlan;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -28,10 +29,10 @@ final class EditedFiles {
     private EditedFiles() { }
 
     static void write(Path server, ServerPlan plan) throws IOException {
-        if (plan.setup().edits().isEmpty()) {
+        if (plan.edits().isEmpty()) {
             return;
         }
-        ConfigEditor.Edits edits = plan.setup().edits().get();
+        ConfigEditor.Edits edits = plan.edits().get();
         Path directory = Files.createDirectories(server.resolve(DIRECTORY));
         for (Map.Entry<Path, byte[]> file : edits.files().entrySet()) {
             Files.createDirectories(directory.resolve(file.getKey()).getParent());

@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.migration.write;
 
-import io.github.backstop.migration.cell.BeanBinding;
-import io.github.backstop.migration.plan.ApplicationPlan;
+import io.github.backstop.description.archive.BeanBinding;
+import io.github.backstop.description.plan.ApplicationPlan;
+import io.github.backstop.description.plan.Placeholder;
+import io.github.backstop.description.write.Quoting;
 import io.github.backstop.migration.plan.Finding;
-import io.github.backstop.migration.plan.Placeholder;
 import io.github.backstop.migration.plan.ServerPlan;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.migration.write;
 
-import io.github.backstop.migration.application.Change;
-import io.github.backstop.migration.application.TargetServer;
-import io.github.backstop.migration.application.Verdict;
-import io.github.backstop.migration.cell.Source;
-import io.github.backstop.migration.plan.ApplicationPlan;
+import io.github.backstop.description.application.Change;
+import io.github.backstop.description.application.TargetServer;
+import io.github.backstop.description.application.Verdict;
+import io.github.backstop.description.archive.Source;
+import io.github.backstop.description.plan.ApplicationPlan;
 import io.github.backstop.migration.plan.Finding;
 import io.github.backstop.migration.plan.ServerPlan;
 import java.nio.file.Path;

@@ -1,3 +1,3 @@
 // SPDX-License-Identifier: Apache-2.0
-/** The plan in the words of each server. */
+/** The output directory of a migration, with its report. */
 package io.github.backstop.migration.write;

@@ -4,6 +4,7 @@ package io.github.backstop.migration.cell;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.github.backstop.description.archive.UnreadableInputException;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -29,7 +30,7 @@ class DamagedFilesTest {
     }
 
     private void assertRefused(String... words) {
-        assertThatThrownBy(() -> Cell.read(directory)).isInstanceOf(UnreadableCellException.class)
+        assertThatThrownBy(() -> Cell.read(directory)).isInstanceOf(UnreadableInputException.class)
                 .satisfies(e -> assertThat(e.getMessage().replace(File.separatorChar, '/')).contains(words));
     }
 
@@ -74,7 +75,7 @@ class DamagedFilesTest {
         Path secret = directory.resolve("secret");
         Files.writeString(secret, "SECRET");
         serverXml("<!DOCTYPE Server [<!ENTITY x SYSTEM \"" + secret.toUri() + "\">]>\n<Server>\n<a>&x;</a></Server>");
-        assertThatThrownBy(() -> Cell.read(directory)).isInstanceOf(UnreadableCellException.class)
+        assertThatThrownBy(() -> Cell.read(directory)).isInstanceOf(UnreadableInputException.class)
                 .message().contains("server.xml:3").doesNotContain("SECRET");
     }
 
@@ -105,7 +106,7 @@ class DamagedFilesTest {
         Files.createDirectories(other);
         Files.writeString(other.resolve("server.xml"), "<Server/>");
         assertRefused("there are several cells", "cells/c", "cells/d");
-        assertThatThrownBy(() -> Cell.read(directory.resolve("nowhere"))).isInstanceOf(UnreadableCellException.class)
+        assertThatThrownBy(() -> Cell.read(directory.resolve("nowhere"))).isInstanceOf(UnreadableInputException.class)
                 .hasMessageContaining("there is no such directory");
     }
 }

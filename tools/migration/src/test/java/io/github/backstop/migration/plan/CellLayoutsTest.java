@@ -4,9 +4,11 @@ package io.github.backstop.migration.plan;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.entry;
 
-import io.github.backstop.migration.cell.BeanBinding;
+import io.github.backstop.description.archive.BeanBinding;
+import io.github.backstop.description.archive.UnreadableInputException;
+import io.github.backstop.description.plan.PoolPlan;
+import io.github.backstop.description.plan.PortPlan;
 import io.github.backstop.migration.cell.Cell;
-import io.github.backstop.migration.cell.UnreadableCellException;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -14,7 +16,7 @@ import org.junit.jupiter.api.Test;
 /** Cells in WebSphere's own format: a single server, a cluster whose members differ, the embedded server of V5. */
 class CellLayoutsTest {
 
-    private static List<ServerPlan> plans(String cell) throws UnreadableCellException {
+    private static List<ServerPlan> plans(String cell) throws UnreadableInputException {
         return Planner.of(Cell.read(Path.of("src/test/resources/cells").resolve(cell)));
     }
 

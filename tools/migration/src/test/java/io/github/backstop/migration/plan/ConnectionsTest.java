@@ -3,8 +3,8 @@ package io.github.backstop.migration.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.backstop.migration.application.AdapterRules;
-import io.github.backstop.migration.cell.Source;
+import io.github.backstop.description.application.AdapterRules;
+import io.github.backstop.description.archive.Source;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

@@ -4,11 +4,12 @@ package io.github.backstop.migration.write;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.backstop.common.property.InvalidPropertyException;
-import io.github.backstop.migration.application.TargetServer;
-import io.github.backstop.migration.application.Verdict;
-import io.github.backstop.migration.cell.BeanBinding;
+import io.github.backstop.description.application.TargetServer;
+import io.github.backstop.description.application.Verdict;
+import io.github.backstop.description.archive.BeanBinding;
+import io.github.backstop.description.plan.PortPlan;
+import io.github.backstop.description.write.Dialect;
 import io.github.backstop.migration.plan.Finding.Kind;
-import io.github.backstop.migration.plan.PortPlan;
 import io.github.backstop.migration.plan.ServerPlan;
 import io.github.backstop.ra.BackstopListenerPort;
 import io.github.backstop.ra.DeploymentCheck;
@@ -54,7 +55,7 @@ public final class AdapterJudge {
 
     public static List<Refusal> refusals(ServerPlan plan, TargetServer server) {
         AdapterJudge judge = new AdapterJudge();
-        Dialect dialect = new Dialect(server, plan);
+        Dialect dialect = new Dialect(server, plan.installation());
         try (DeploymentCheck adapter = new DeploymentCheck(server == TargetServer.LIBERTY)) {
             plan.pools().forEach(pool -> judge.deploy("", () -> adapter.factory(
                     Dialect.text(dialect.jndi(pool.jndiName())), filledIn(dialect.properties(pool)))));

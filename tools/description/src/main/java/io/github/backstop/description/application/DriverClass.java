@@ -1,0 +1,60 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.description.application;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.apache.bcel.classfile.ClassFormatException;
+import org.apache.bcel.classfile.ClassParser;
+import org.apache.bcel.classfile.JavaClass;
+import org.apache.bcel.classfile.Method;
+
+/** The properties of a JDBC driver's data source, read from its jars without running any of its code. */
+public final class DriverClass {
+    /** What the JDBC specification lists, and the URL. */
+    private static final String STANDARD = "(?i)databaseName|dataSourceName|networkProtocol|password|portNumber"
+            + "|roleName|serverName|user|loginTimeout|url";
+    private static final Pattern SETTER = Pattern.compile("set(\\w+)\\(([ZBSIJFD]|Ljava/(lang/\\w+|util/Properties);)"
+            + "\\).*");
+
+    private final Set<String> setters = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+    private final boolean read;
+
+    public DriverClass(String className, List<Path> jars) {
+        Set<String> seen = new HashSet<>();
+        Optional<String> next = Optional.of(className);
+        while (next.filter(name -> !name.startsWith("java.") && seen.add(name)).isPresent()) {
+            String entry = next.get().replace('.', '/') + ".class";
+            Optional<JavaClass> type = jars.stream().flatMap(jar -> parse(jar, entry).stream()).findFirst();
+            type.stream().flatMap(one -> Stream.of(one.getMethods())).filter(Method::isPublic)
+                    .map(method -> SETTER.matcher(method.getName() + method.getSignature())).filter(Matcher::matches)
+                    .forEach(setter -> setters.add(setter.group(1)));
+            next = type.map(JavaClass::getSuperclassName);
+        }
+        read = next.isPresent();
+    }
+
+    private static Optional<JavaClass> parse(Path jar, String entry) {
+        try {
+            return Optional.of(new ClassParser(jar.toString(), entry).parse());
+        } catch (IOException | ClassFormatException absentOrDamaged) {
+            return Optional.empty();
+        }
+    }
+
+    /** Returns whether the jars have the class and all its superclasses, so that every property is known. */
+    public boolean isRead() {
+        return read;
+    }
+
+    public boolean isKnownToHave(String property) {
+        return setters.contains(property) || (!read && property.matches(STANDARD));
+    }
+}

@@ -1,0 +1,187 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.description.write;
+
+import static io.github.backstop.description.application.XmlDocuments.children;
+
+import io.github.backstop.description.application.JndiNames;
+import io.github.backstop.description.application.XmlDocuments;
+import io.github.backstop.description.archive.Descriptor;
+import io.github.backstop.description.archive.ModuleConfig;
+import io.github.backstop.description.archive.Reference;
+import io.github.backstop.description.plan.ApplicationPlan;
+import io.github.backstop.description.plan.ApplicationPlan.BoundReference;
+import io.github.backstop.description.plan.ApplicationPlan.ModulePlan;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.w3c.dom.Element;
+
+/**
+ * Edits WebSphere's binding files, which Liberty reads too. A listener port becomes an activation specification, and
+ * an authentication alias the factory that has its user. Everything else stays.
+ */
+final class LibertyBindings {
+    private final ModuleConfig module;
+    private final List<BoundReference> references;
+    private final BeanDescriptors beans;
+    private final Map<String, String> specifications = new HashMap<>();
+    private final Map<List<String>, String> factories = new HashMap<>();
+    /** Each element's children by their name, because a module can have thousands of beans. */
+    private final IdentityHashMap<Element, Map<String, List<Element>>> byName = new IdentityHashMap<>();
+
+    LibertyBindings(ModulePlan plan, BeanDescriptors beans) {
+        this.beans = beans;
+        module = plan.module();
+        references = plan.references();
+        beans.listeners().forEach(bean -> specifications.put(bean.bean(), LibertyServer.specificationId(bean)));
+        plan.references().stream().filter(bound -> bound.target() == ApplicationPlan.Target.FACTORY)
+                // Liberty reads a reference's isolation level itself, so the copy without one serves all
+                .sorted(Comparator.comparing(bound -> module.components().settings()
+                        .isolation(bound.reference().bean(), bound.reference().name())))
+                .forEach(bound -> factories.putIfAbsent(
+                        List.of(bound.reference().jndiName(), bound.reference().alias()), bound.jndiName()));
+    }
+
+    /** Returns the edited files by name. */
+    Map<String, String> files() throws IOException {
+        Map<String, String> files = new TreeMap<>();
+        for (Map.Entry<String, Descriptor> file : module.bindings().entrySet()) {
+            try {
+                files.put(file.getKey(), rewrite(XmlDocuments.parse(file.getValue().open())));
+            } catch (IOException e) {
+                throw new IOException(file.getValue().source() + ": " + e.getMessage(), e);
+            }
+        }
+        for (Map.Entry<String, byte[]> file : module.components().settings().extensions().entrySet()) {
+            Element root = XmlDocuments.parse(new ByteArrayInputStream(file.getValue()));
+            Stream.concat(Stream.of(root), children(root, ".*").stream())
+                    .flatMap(owner -> children(owner, "resource-ref").stream()).forEach(LibertyBindings::respell);
+            files.put(file.getKey(), XmlDocuments.text(root));
+        }
+        boolean ofBeans = !specifications.isEmpty() || references.stream()
+                .anyMatch(one -> !one.reference().bean().isEmpty());
+        boolean ofWeb = references.stream().anyMatch(one -> one.reference().bean().isEmpty());
+        for (String root : List.of("ejb-jar-bnd", "web-bnd")) {
+            if ((root.equals("web-bnd") ? ofWeb : ofBeans) && module.components().annotated()
+                    && files.keySet().stream().noneMatch(name -> name.contains(root))) {
+                files.put("ibm-" + root + ".xml", rewrite(XmlDocuments.parse(new ByteArrayInputStream(("<" + root
+                        + " xmlns='http://websphere.ibm.com/xml/ns/javaee' version='1.0'/>")
+                                .getBytes(StandardCharsets.UTF_8)))));
+            }
+        }
+        return files;
+    }
+
+    private String rewrite(Element root) throws IOException {
+        if (root.getLocalName().equals("ejb-jar-bnd")) {
+            specifications.keySet().stream().sorted().forEach(bean -> named(root, "message-driven", bean));
+        }
+        references.stream().filter(bound -> root.getLocalName().equals(bound.reference().bean().isEmpty() ? "web-bnd"
+                : "ejb-jar-bnd")).forEach(bound -> complete(root, bound));
+        edit(root);
+        return XmlDocuments.text(root);
+    }
+
+    /** Binds a reference that only an annotation or a descriptor had named. */
+    private void complete(Element root, BoundReference bound) {
+        Reference reference = bound.reference();
+        Element owner = reference.bean().isEmpty() ? root : named(root, reference.beanType(), reference.bean());
+        if (withName(owner, reference.name()).stream().noneMatch(one -> one.getLocalName().endsWith("-ref"))) {
+            named(owner, reference.type().element(), reference.name())
+                    .setAttribute("binding-name", Dialect.text(bound.jndiName()));
+        }
+    }
+
+    private Element named(Element parent, String type, String name) {
+        List<Element> known = withName(parent, name);
+        return known.stream().filter(one -> one.getLocalName().equals(type)).findFirst().orElseGet(() -> {
+            Element added = XmlDocuments.append(parent, type);
+            added.setAttribute("name", name);
+            known.add(added);
+            return added;
+        });
+    }
+
+    private List<Element> withName(Element parent, String name) {
+        return byName.computeIfAbsent(parent, LibertyBindings::childrenByName)
+                .computeIfAbsent(JndiNames.inEnvironment(name), unused -> new ArrayList<>());
+    }
+
+    private static Map<String, List<Element>> childrenByName(Element parent) {
+        return children(parent, ".*").stream().collect(Collectors.groupingBy(
+                child -> JndiNames.inEnvironment(child.getAttribute("name").strip()), HashMap::new,
+                Collectors.toCollection(ArrayList::new)));
+    }
+
+    /** Spells a reference's name as the repaired descriptor and annotations do. */
+    private static void respell(Element element) {
+        if (element.getLocalName().matches("(resource|resource-env|message-destination)-ref|env-entry")
+                && element.hasAttribute("name")) {
+            element.setAttribute("name", JndiNames.inEnvironment(element.getAttribute("name").strip()));
+        }
+    }
+
+    private void edit(Element element) {
+        respell(element);
+        switch (element.getLocalName()) {
+            case "message-driven" -> bean(element);
+            case "ejbBindings" -> xmiBean(element);
+            case "resource-ref" -> reference(element, "binding-name", "authentication-alias", "name");
+            case "resRefBindings" -> reference(element, "jndiName", "properties", "value");
+            // these hold a password, and the report names them
+            case "default-auth", "defaultAuth" -> element.getParentNode().removeChild(element);
+            default -> { }
+        }
+        children(element, ".*").forEach(this::edit);
+    }
+
+    private void bean(Element bean) {
+        String name = bean.getAttribute("name").strip();
+        if (!specifications.containsKey(name)) {
+            return;
+        }
+        List<Element> old = children(bean, "listener-port|jca-adapter");
+        Element adapter = bean.getOwnerDocument().createElementNS(bean.getNamespaceURI(), "jca-adapter");
+        bind(name, adapter, "activation-spec-binding-name", "destination-binding-name");
+        bean.insertBefore(adapter, old.isEmpty() ? bean.getFirstChild() : old.get(0));
+        old.forEach(bean::removeChild);
+    }
+
+    private void xmiBean(Element bean) {
+        children(bean, "enterpriseBean").stream().findFirst()
+                .map(link -> module.beanIds().get(link.getAttribute("href").strip().replaceFirst(".*#", "")))
+                .filter(specifications::containsKey).ifPresent(name -> {
+                    List.of("listenerInputPortName", "destinationJndiName", "activationSpecAuthAlias")
+                            .forEach(bean::removeAttribute);
+                    bind(name, bean, "activationSpecJndiName", "destinationJndiName");
+                });
+    }
+
+    /** Liberty waits for the destination that a bean names, unless the binding names another. */
+    private void bind(String bean, Element binding, String specification, String destination) {
+        binding.setAttribute(specification, specifications.get(bean));
+        beans.overridingDestination(bean).map(Dialect::text)
+                .ifPresent(jndiName -> binding.setAttribute(destination, jndiName));
+    }
+
+    private void reference(Element reference, String target, String aliasElement, String aliasAttribute) {
+        String resource = reference.getAttribute(target).strip();
+        for (Element alias : children(reference, aliasElement)) {
+            String factory = factories.get(List.of(resource, alias.getAttribute(aliasAttribute).strip()));
+            if (factory != null) {
+                reference.setAttribute(target, Dialect.text(factory));
+                reference.removeAttribute("loginConfigurationName");
+                reference.removeChild(alias);
+            }
+        }
+    }
+}
