@@ -40,6 +40,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
 import javax.management.JMException;
 import javax.management.MBeanServer;
 import javax.management.ObjectName;
@@ -51,6 +52,9 @@ import javax.management.ObjectName;
 public final class BulkProbe {
     private static final MBeanServer JMX = ManagementFactory.getPlatformMBeanServer();
     private static final Selection ALL = new Selection.Matching(MessageQuery.ALL, Optional.empty());
+    private static final Duration RARE_POLL = Duration.ofMillis(200);
+    /** Messages that take longer than one such poll at 2 ms. */
+    private static final int LAST_BATCHES = 150;
 
     private final AtomicLong secondsAhead = new AtomicLong();
     private final AtomicLong delivered;
@@ -154,6 +158,11 @@ public final class BulkProbe {
     }
 
     private String finish(JobStatus job, int count) {
+        // Each question is a query that competes with the job, so it is asked often only towards the end.
+        for (JobStatus now = job; now.state() == JobState.RUNNING && count - now.done() > LAST_BATCHES;
+                now = services.jobs().status(job.id())) {
+            LockSupport.parkNanos(RARE_POLL.toNanos());
+        }
         until(() -> services.jobs().status(job.id()).state() != JobState.RUNNING);
         expect(count, services.jobs().status(job.id()).done());
         return job.id();
