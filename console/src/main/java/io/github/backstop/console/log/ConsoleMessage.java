@@ -11,19 +11,20 @@ public enum ConsoleMessage {
     ACTION_DONE("BSTP0251I", Level.INFO, "audit: %s: %s: done: %s"),
     ACTION_REFUSED("BSTP0252W", Level.WARNING, "audit: %s: %s: the port refused: %s"),
     NO_SUCH_PORT("BSTP0253W", Level.WARNING,
-            "audit: %s: %s: this server has no such port; is its application deployed?"),
+            "audit: %s: %s: this server has no such port. Check that its application is deployed"),
     FOREIGN_REQUEST("BSTP0254W", Level.WARNING, "audit: %s: %s: refused: %s"),
     NOT_ALLOWED("BSTP0256W", Level.WARNING,
-            "audit: %s: %s: refused, as the role %s is needed; to grant it, add the user to the group %s"),
+            "audit: %s: %s: refused, as the role %s is needed. To grant it, add the user to the group %s"),
     PORT_NOT_ALLOWED("BSTP2704W", Level.WARNING, "audit: %s: %s: refused: %s"),
     LOGIN("BSTP0257I", Level.INFO, "audit: %s: logged in as %s"),
     LOGIN_FAILED("BSTP0258W", Level.WARNING, "audit: %s at %s: login failed: %s"),
     BODY_READ("BSTP0259I", Level.INFO, "audit: %s: read the body of message %s of port %s"),
     SHORT_TOKEN("BSTP0261W", Level.WARNING,
-            "console: %s is shorter than %s characters and is ignored; set a longer one"),
+            "console: %s is shorter than %s characters and is ignored. Set a longer one"),
     TOKEN_FILE_UNREADABLE("BSTP1630W", Level.WARNING,
-            "console: cannot read %s=%s (%s); scrapes with its token are refused until the file is fixed"),
-    JOB_FAILED("BSTP0262W", Level.WARNING, "console: the dead-letter rules of port %s were not applied: %s"),
+            "console: cannot read %s=%s (%s). Scrapes with its token are refused. Fix the file"),
+    JOB_FAILED("BSTP0262W", Level.WARNING, "console: the dead-letter rules of port %s were not applied: %s. Dead "
+            + "letters stay on their queue until you fix that cause"),
     LOGOUT("BSTP0260I", Level.INFO, "audit: %s: logged out");
 
     private static final Logger LOGGER = System.getLogger("io.github.backstop.console");

@@ -7,22 +7,23 @@ import io.github.backstop.common.log.LogMessage;
 final class LoginMessage {
     static final LogMessage ACCESS_ENDED = LogMessage.ofConsole("BSTP2700W", "audit: %s: the login has ended: %s");
     static final LogMessage PROVIDER_UNAVAILABLE = LogMessage.ofConsole("BSTP2701W",
-            "console: cannot use the identity provider %s: %s");
+            "console: cannot use the identity provider %s: %s. Single sign-on fails meanwhile. Check the provider, the "
+                    + "network and the backstop.login.oidc settings");
     static final LogMessage ROLES_FILE_BROKEN = LogMessage.ofConsole("BSTP2702W",
             "console: the roles file %s gives nobody a role until it is fixed: %s");
     static final LogMessage NO_REFRESH_TOKEN = LogMessage.ofConsole("BSTP2703W",
-            "console: the identity provider gave %s no refresh token, so the login ends at its first check; allow "
+            "console: the identity provider gave %s no refresh token, so the login ends at its first check. Allow "
                     + "refresh tokens, or add offline_access to backstop.login.oidc.scopes");
     static final LogMessage NOT_RECHECKED = LogMessage.ofConsole("BSTP2705I",
             "console: the server's realm cannot look %s up by name, so removing that user will not end this login, "
                     + "which lasts up to %d s; backstop.login.passwordLoginSeconds shortens that");
     static final LogMessage REALM_UNAVAILABLE = LogMessage.ofConsole("BSTP2706W",
-            "console: cannot check for removed users in %s: %s");
+            "console: cannot check for removed users in %s: %s. Make that realm reachable");
     static final LogMessage CONSOLE_CLOSED = LogMessage.ofConsole("BSTP2790W",
             "console: closed and not ready until the setting is fixed and the server restarted: %s");
     static final LogMessage UNKNOWN_VARIABLE = LogMessage.ofConsole("BSTP2791W",
-            "console: the environment variable %s is not a setting; a setting's variable is its name in upper case, "
-                    + "with an underscore for each dot");
+            "console: the environment variable %s is not a setting, and has no effect. A setting's variable is its "
+                    + "name in upper case, with an underscore for each dot. Correct or remove the variable");
 
     private LoginMessage() {
     }

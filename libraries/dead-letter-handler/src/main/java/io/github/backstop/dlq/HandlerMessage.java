@@ -10,16 +10,19 @@ public enum HandlerMessage {
     ENDED("BSTP0602I", "queue %s: the dead-letter handler ends: %s; %s messages were taken away, %s tries were "
             + "refused"),
     DONE("BSTP0603I", "message %s (%s, meant for %s): rule in line %s, %s: done, to %s"),
-    REFUSED("BSTP0604W", "message %s (%s, meant for %s): rule in line %s, %s: %s answered %s; %s"),
+    REFUSED("BSTP0604W", "message %s (%s, meant for %s): rule in line %s, %s: %s answered %s; %s. Fix that queue, or "
+            + "add a later rule that forwards the message"),
     LEFT("BSTP0605I", "message %s (%s, meant for %s): %s; it stays on the queue"),
-    NO_HEADER("BSTP0606W", "message %s: it does not begin with an MQDLH, so no rule applies; it stays on the queue "
-            + "until somebody handles it by other means"),
+    NO_HEADER("BSTP0606W", "message %s: it does not begin with an MQDLH, so no rule applies. It stays on the queue. "
+            + "Move or delete it with backstop dlq, and check whether a BOQNAME names this queue"),
     USAGE("BSTP0610E", "%s"),
     RULES_REFUSED("BSTP0611E", "rules: %s"),
-    NO_DEAD_LETTER_QUEUE("BSTP0613E", "queue manager %s: it has no dead-letter queue (DEADQ); name a queue"),
+    NO_DEAD_LETTER_QUEUE("BSTP0613E", "queue manager %s: it has no dead-letter queue (DEADQ). Name a queue, or set "
+            + "DEADQ"),
     QUEUE_COMMAND_DONE("BSTP0607I", "queue %s: %s: %s messages"),
-    MESSAGE_REFUSED("BSTP0615E", "%s; the command ends here"),
-    FAILED("BSTP0614E", "queue manager %s: completion code %s, %s; uncommitted work was rolled back"),
+    MESSAGE_REFUSED("BSTP0615E", "%s. The command ends here. Fix the cause, and run it again"),
+    FAILED("BSTP0614E", "queue manager %s: completion code %s, %s. Uncommitted work was rolled back. Check the "
+            + "connection and the authorities with backstop doctor, and run the command again"),
     DELETED("BSTP0410I", "queue %s: message %s was deleted");
 
     private final String id;

@@ -8,10 +8,12 @@ import java.util.Locale;
 
 /** What the connector logs. The ids are stable. */
 enum ConnectorMessage {
-    SILENT("BSTP2000W", "%s gave no answer within %d s (addressTimeout); it is tried last until it answers again"),
+    SILENT("BSTP2000W", "%s gave no answer within %d s (addressTimeout). It is tried last until it answers again. "
+            + "Check that host, or raise addressTimeout if it is only slow"),
     ANSWERED_LATE("BSTP2001I", "%s answered after %d s; if it is usually that slow, raise addressTimeout"),
-    TABLE_NOT_SPLIT("BSTP2002W", "channel table %s is passed to IBM's client as a whole, because %s; its addresses "
-            + "have no time limits of their own, and a given member of a group may not be reached");
+    TABLE_NOT_SPLIT("BSTP2002W", "channel table %s is passed to IBM's client as a whole, because %s. Its addresses "
+            + "have no time limits of their own, and a given member of a group may not be reached. Use a JSON table, "
+            + "and make java.io.tmpdir writable");
 
     private static final Logger LOG = System.getLogger(ConnectorMessage.class.getPackageName());
 

@@ -54,8 +54,8 @@ class RecoveryTest {
         fixture.open();
 
         assertThat(fixture.lastEvent().text()).isEqualTo("BSTP0013W port orders: recovering: could not connect: "
-                + "java.io.IOException: 2538 host not available; attempt 1 of 5 to connect in 60 s "
-                + "(recoveryRetries, recoveryInterval); act now only if the cause will not pass by itself");
+                + "java.io.IOException: 2538 host not available. The port makes attempt 1 of 5 to connect in 60 s "
+                + "(recoveryRetries, recoveryInterval). Act now only if the cause will not pass by itself");
         advance(fixture, 60);
         assertThat(fixture.port.state().kind()).isEqualTo(Kind.STARTED);
     }

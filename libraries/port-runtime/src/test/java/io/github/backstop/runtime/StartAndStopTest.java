@@ -237,7 +237,7 @@ class StartAndStopTest {
 
         assertThat(fixture.port.state().stoppedBy()).isEqualTo(StoppedBy.NO_PLACE_FOR_MESSAGE);
         assertThat(fixture.lastEvent().text()).startsWith("BSTP0015E port orders: stopped")
-                .contains("BOQ: 2053, DLQ: 2053").contains("make room there");
+                .contains("BOQ: 2053, DLQ: 2053").contains("Make room there");
         assertThat(fixture.delegate.isOpen()).isFalse();
     }
 
@@ -250,7 +250,7 @@ class StartAndStopTest {
 
         assertThat(fixture.port.state().stoppedBy()).isEqualTo(StoppedBy.CONSUMER_FAILED);
         assertThat(fixture.lastEvent().text()).startsWith("BSTP0017E port orders: stopped")
-                .contains("MQRC_NOT_AUTHORIZED 2035", "remove the cause").doesNotContain("make room");
+                .contains("MQRC_NOT_AUTHORIZED 2035", "fix the cause").doesNotContain("Make room");
         assertThat(fixture.delegate.isOpen()).isFalse();
         fixture.start();
         assertThat(fixture.port.state().kind()).isEqualTo(Kind.STARTED);

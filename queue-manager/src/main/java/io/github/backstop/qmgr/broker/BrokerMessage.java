@@ -9,10 +9,11 @@ import java.lang.System.Logger.Level;
 enum BrokerMessage {
     STREAM_MADE("BSTP1401I", Level.INFO, "stream %s was made at queue manager %s for a registration that named it, from "
             + "SYSTEM.BROKER.MODEL.STREAM; grant applications authority to its queue and topic"),
-    NO_QUEUE("BSTP1402W", Level.WARNING, "queue %s of the broker cannot be read: %s; it is tried again each second. "
+    NO_QUEUE("BSTP1402W", Level.WARNING, "queue %s of the broker cannot be read: %s. It is tried again each second. "
             + "Define it as a local queue, or take it out of SYSTEM.QPUBSUB.QUEUE.NAMELIST"),
     READS("BSTP1403I", Level.INFO, "queue %s of the broker is read again"),
-    FAILED("BSTP1404E", Level.ERROR, "queue %s of the broker: a command failed unexpectedly: %s; please report it");
+    FAILED("BSTP1404E", Level.ERROR, "queue %s of the broker: a command failed unexpectedly: %s. Report a bug with "
+            + "this entry");
 
     private static final Logger LOG = System.getLogger("io.github.backstop.qmgr");
 

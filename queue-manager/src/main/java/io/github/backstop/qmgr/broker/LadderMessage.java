@@ -10,8 +10,8 @@ enum LadderMessage {
     NO_STANZA("BSTP1511I", Level.INFO, "the qm.ini has no Broker stanza, and no other stanza is read: the defaults "
             + "apply; add the stanza to change them"),
     NO_EFFECT("BSTP1450I", Level.INFO, "Broker stanza of qm.ini: %s has no effect here, as %s; it can be left out"),
-    BLOCKED("BSTP1451W", Level.WARNING, "queue %s of the broker is blocked by message %s: %s; tried %d times so far. "
-            + "Fix the cause, or set a dead-letter queue that accepts the message; until then it is retried"),
+    BLOCKED("BSTP1451W", Level.WARNING, "queue %s of the broker is blocked by message %s: %s. It was tried %d times so "
+            + "far, and is tried again. Fix the cause, or set a dead-letter queue that accepts the message"),
     GOES_ON("BSTP1452I", Level.INFO, "queue %s of the broker goes on, after %d trials in vain"),
     INPUT_BURIED("BSTP1453W", Level.WARNING, "queue %s of the broker: message %s is put on the dead-letter queue with "
             + "reason %d, as %s"),

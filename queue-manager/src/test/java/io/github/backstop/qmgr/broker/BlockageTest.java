@@ -21,7 +21,7 @@ class BlockageTest {
             }
             assertThat(log.lines("BSTP1451W")).hasSize(14).first().asString()
                     .startsWith("BSTP1451W queue NEWS of the broker is blocked by message 0000")
-                    .contains("no room; tried 1 times so far. Fix the cause");
+                    .contains("no room. It was tried 1 times so far, and is tried again. Fix the cause");
             assertThat(log.lines("BSTP1452I")).isEmpty();
             blockage.over();
             blockage.over();

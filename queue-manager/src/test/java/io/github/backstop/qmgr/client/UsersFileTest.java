@@ -137,7 +137,7 @@ class UsersFileTest {
         try (EmbeddedQueueManager local = builder().start(); LogCapture log = new LogCapture()) {
             users(ADMIN, "clerk::no hash");
             local.mqsc(REFRESH);
-            assertThat(log.lines("BSTP1033E")).singleElement().asString().contains("users line 3", "fix the file");
+            assertThat(log.lines("BSTP1033E")).singleElement().asString().contains("users line 3", "Fix the file");
             Files.delete(file);
             local.mqsc(REFRESH);
 

@@ -10,11 +10,12 @@ import java.util.Locale;
 /** What a port logs about the members of its group. The ids are stable. */
 enum MemberMessage {
     READING("BSTP2010I", "reads member %s"),
-    UNAVAILABLE("BSTP2011W", "cannot read member %s: %s; its messages wait, and the port tries again after each "
-            + "recoveryInterval"),
+    UNAVAILABLE("BSTP2011W", "cannot read member %s: %s. Its messages stay on its queue, and the port tries again "
+            + "after each recoveryInterval. Fix that cause, or remove the member from the channel table"),
     LEFT("BSTP2012I", "no longer reads member %s, as none of the group's addresses leads to it"),
-    NOT_REGISTERED("BSTP2013W", "cannot show its members in JMX: %s"),
-    NO_ANSWER("BSTP2014W", "has a consumer on member %s, but gets no new connection to it: %s"),
+    NOT_REGISTERED("BSTP2013W", "cannot show its members in JMX: %s. Give each port of the server its own name"),
+    NO_ANSWER("BSTP2014W", "has a consumer on member %s, but gets no new connection to it: %s. Fix that cause before "
+            + "the port has to reconnect"),
     ANSWERS("BSTP2015I", "gets connections to member %s again");
 
     private static final Logger LOG = System.getLogger("io.github.backstop.ra");

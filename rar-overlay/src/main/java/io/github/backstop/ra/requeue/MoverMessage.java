@@ -7,23 +7,22 @@ import java.util.Locale;
 
 /** The log messages about moving messages on IBM MQ. */
 enum MoverMessage {
-    UNREADABLE("BSTP0400W", "port %s: message %s could not be read by the MQ client and %s; cause: %s; fix the "
+    UNREADABLE("BSTP0400W", "port %s: message %s could not be read by the MQ client and %s. Cause: %s. Fix the "
             + "application that sent it"),
-    LIMIT_UNREACHABLE("BSTP0401W", "port %s: %s is %s, but z/OS stops counting backouts at 255, so a failing message "
-            + "may be delivered for ever; set it to 255 or less"),
-    CHECK_IS_SLOW("BSTP0402W", "port %s: the check of where failed messages of queue %s go has no answer yet; the port "
-            + "delivers, and the check goes on; if this repeats, look at the network and the channel's limit"),
-    TARGET_HIDDEN("BSTP0403W", "port %s: its user has no INQ on queue %s, the target of alias %s; messages are "
-            + "delivered, but BOTHRESH and BOQNAME cannot be read, so one that keeps failing is not moved by them; "
-            + "one that the port has to move goes to backoutRequeueQueue, or else to the dead-letter queue, and the "
-            + "port stops if neither takes it; run %s, and restart the port"),
+    LIMIT_UNREACHABLE("BSTP0401W", "port %s: %s is %s, but z/OS stops counting backouts at 255. A failing message may "
+            + "be delivered for ever. Set it to 255 or less"),
+    CHECK_IS_SLOW("BSTP0402W", "port %s: the check of where failed messages of queue %s go has no answer yet. The port "
+            + "delivers, and the check goes on. If this repeats, look at the network and the channel's limit"),
+    TARGET_HIDDEN("BSTP0403W", "port %s: its user has no INQ on queue %s, the target of alias %s. Messages are "
+            + "delivered, but BOTHRESH and BOQNAME cannot be read and have no effect. A message that the port has to "
+            + "move goes to backoutRequeueQueue, or else to the dead-letter queue. The port stops if neither takes it. "
+            + "Run %s, and restart the port"),
     RECLAIMED("BSTP1710W", "port %s: message %s was fetched back from backout queue %s to queue %s, because its "
             + "failures may belong to an outage or a shutdown"),
-    CANNOT_RECLAIM("BSTP1711W", "port %s: outageDetection cannot read the backout queue (%s), so a message that is "
-            + "moved just before an outage is recognised stays moved; use a local backout queue with +get and +browse"),
-    NOT_PUT_BACK("BSTP1712W", "port %s: %s could not be put back on queue %s with a fresh backout count: %s; the port "
-            + "tries again; allow the put, and if the server restarts first, look for good messages on the backout "
-            + "queue");
+    CANNOT_RECLAIM("BSTP1711W", "port %s: outageDetection cannot read the backout queue (%s). A message that is moved "
+            + "just before an outage is recognised stays moved. Use a local backout queue with +get and +browse"),
+    NOT_PUT_BACK("BSTP1712W", "port %s: %s could not be put back on queue %s with a fresh backout count: %s. The port "
+            + "tries again. Allow the put. If the server restarts first, look for good messages on the backout queue");
 
     private static final System.Logger LOG = System.getLogger("io.github.backstop.ra");
 

@@ -230,8 +230,8 @@ class ExistingBindingsTest {
         activate(bean, "destination=Q1 initialState=STOPPED");
 
         assertThat(log.lines()).filteredOn(line -> line.startsWith("BSTP0300W")).satisfiesExactly(
-                line -> assertThat(line).contains("maxRetries").endsWith("did you mean maximumRetries?"),
-                line -> assertThat(line).doesNotContain("sesame").endsWith("did you mean password?"));
+                line -> assertThat(line).contains("maxRetries").endsWith("Did you mean maximumRetries?"),
+                line -> assertThat(line).doesNotContain("sesame").endsWith("Did you mean password?"));
     }
 
     @Test

@@ -112,7 +112,7 @@ class QueueDepthWatchTest {
         intervalPasses();
         intervalPasses();
         assertThat(lines()).singleElement().asString().startsWith("BSTP0158W port orders: queue BOQ (BACKOUT) has 10 "
-                + "messages").contains("send them again or delete them", "queueWatchDepth=10");
+                + "messages").contains("resend or delete them", "queueWatchDepth=10");
 
         queues = backoutQueue(9, NOW);
         intervalPasses();

@@ -8,7 +8,8 @@ import io.github.backstop.fleet.ports.PortRefusedException;
 /** What the failed-message services log, apart from the audit. */
 public final class FailuresMessage {
     static final LogMessage INDEX_IN_MEMORY = LogMessage.ofConsole("BSTP0772W",
-            "console: the index of failed messages cannot use a temporary file and is kept in memory: %s");
+            "console: the index of failed messages cannot use a temporary file and is kept in memory: %s. Make "
+                    + "java.io.tmpdir writable");
     private static final LogMessage UNEXPECTED = LogMessage.ofConsole("BSTP0773W",
             "console: %s failed unexpectedly: %s");
 

@@ -7,20 +7,23 @@ import io.github.backstop.common.log.LogMessage;
 final class JournalMessage {
     static final LogMessage AVAILABLE = LogMessage.ofConsole("BSTP0750I", "journal: writing to %s");
     static final LogMessage UNAVAILABLE = LogMessage.ofConsole("BSTP0751W",
-            "%s; deliveries go on, and entries wait in memory until the buffer is full");
+            "%s. Deliveries go on, and entries wait in memory until the buffer is full. Make the journal's database "
+                    + "available again");
     static final LogMessage DROPPED = LogMessage.ofConsole("BSTP0752W",
-            "journal: %s entries were dropped; the causes of some failed messages may be missing");
+            "journal: %s entries were dropped. The causes of some failed messages may be missing. Look for them in the "
+                    + "server's log");
     static final LogMessage AUDIT = LogMessage.ofConsole("BSTP0753I", "audit: %s: %s");
     static final LogMessage ANNOUNCED = LogMessage.ofConsole("BSTP2600I", "audit: %s: %s");
     static final LogMessage FOUND = LogMessage.ofConsole("BSTP0759I",
             "message %s was found on %s; IBM's client and other programs do not report their moves");
     static final LogMessage SPOOL_FAILED = LogMessage.ofConsole("BSTP0754W",
-            "journal: unwritten entries could not be kept across the restart in %s: %s");
+            "journal: unwritten entries could not be kept across the restart in %s: %s. The history lacks them. Let "
+                    + "the server's user write there");
     static final LogMessage NOT_PRUNED = LogMessage.ofConsole("BSTP0755W",
-            "journal: old entries could not be removed: %s");
+            "journal: old entries could not be removed: %s. The journal grows until you fix that cause");
     static final LogMessage INCOMPLETE = LogMessage.ofConsole("BSTP0758W",
-            "journal: %s was damaged, and has opened without its latest changes; the causes of some failed messages "
-                    + "may be missing");
+            "journal: %s was damaged, and has opened without its latest changes. The causes of some failed messages "
+                    + "may be missing. Check the disk");
 
     private JournalMessage() {
     }

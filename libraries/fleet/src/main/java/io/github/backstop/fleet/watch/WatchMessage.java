@@ -6,11 +6,14 @@ import io.github.backstop.common.log.LogMessage;
 /** What the watch logs. */
 final class WatchMessage {
     static final LogMessage INVALID = LogMessage.ofConsole("BSTP2620W",
-            "console: no webhook is called, and the default for flow applies: %s");
+            "console: webhook alerts are off, because a setting is invalid: %s. Correct it, and restart the server. "
+                    + "Until then, backstop.flow.quietSeconds has its default");
     static final LogMessage NOT_ACCEPTED = LogMessage.ofConsole("BSTP2621W",
-            "console: the webhook at %s has not accepted a notification, which is kept and tried again: %s");
+            "console: the webhook at %s has not accepted a notification, which is kept and tried again: %s. Check the "
+                    + "receiver and the network");
     static final LogMessage DROPPED = LogMessage.ofConsole("BSTP2622W",
-            "console: a notification for the webhook was dropped, because %s: %s");
+            "console: a notification for the webhook was dropped, because %s: %s. Look at the console for what it "
+                    + "would have reported");
     static final LogMessage FAILED = LogMessage.ofConsole("BSTP2623W", "console: %s failed, and is tried again: %s");
 
     private WatchMessage() {

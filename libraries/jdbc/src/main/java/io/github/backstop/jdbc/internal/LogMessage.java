@@ -8,37 +8,44 @@ import java.util.Locale;
 
 /** What the data source logs. The ids are stable. */
 public enum LogMessage {
-    INTERRUPTED("BSTP2810W", "%s: %s of transaction branch %s was not confirmed: %s; Backstop carries out its %s on a "
-            + "new connection"),
+    INTERRUPTED("BSTP2810W", "%s: %s of transaction branch %s was not confirmed: %s. Backstop carries out its %s on a "
+            + "new connection. Wait for BSTP2811I"),
     COMPLETED("BSTP2811I", "%s: %s of transaction branch %s %s"),
-    PENDING("BSTP2812W", "%s: %d transaction branches are unfinished, such as %s: %s; their rows stay locked until "
-            + "the database accepts the outcome"),
-    NOT_SAVED("BSTP2813E", "%s: the decision to %s transaction branch %s could not be saved in %s: %s; make that "
-            + "directory writable, and do not restart the server until BSTP2811I reports the branch"),
-    BAD_FILE("BSTP2814E", "cannot read or delete the transaction decision %s: %s; if the database lists its "
-            + "branch, finish that as the file's extension says; then delete the file"),
+    PENDING("BSTP2812W", "%s: %d transaction branches are unfinished, such as %s: %s. Their rows stay locked until the "
+            + "database accepts the outcome. Make the database reachable, and check the user's login and recovery "
+            + "grants"),
+    NOT_SAVED("BSTP2813E", "%s: the decision to %s transaction branch %s could not be saved in %s: %s. A restart would "
+            + "lose that decision. Make that directory writable, and do not restart the server until BSTP2811I reports "
+            + "the branch"),
+    BAD_FILE("BSTP2814E", "cannot read or delete the transaction decision %s: %s. Its branch may stay prepared. If the "
+            + "database lists the branch, finish it as the file's extension says. Then delete the file"),
     COMMIT_STANDS("BSTP2815I", "%s: recovery asked to roll back transaction branch %s, which the server had earlier "
             + "decided to commit; the commit stands"),
-    RECOVERY_WAITS("BSTP2816W", "%s: recovery after a crash is waiting for the database: %s; to go on without it, "
-            + "delete %s, and finish the database's prepared branches by hand before the next restart"),
-    OUTCOME_UNKNOWN("BSTP2817E", "%s: transaction branch %s is not rolled back, because %s cannot be read and may "
-            + "hold its commit; its rows stay locked; repair that directory or set stateDirectory, and run recovery"),
-    NOT_PREPARED("BSTP2818W", "%s: transaction branch %s could not be prepared: %s"),
+    RECOVERY_WAITS("BSTP2816W", "%s: recovery after a crash is waiting for the database: %s. Make the database "
+            + "reachable. To go on without it, delete %s, and finish the database's prepared branches by hand before "
+            + "the next restart"),
+    OUTCOME_UNKNOWN("BSTP2817E", "%s: transaction branch %s is not rolled back, because %s cannot be read and may hold "
+            + "its commit. Its rows stay locked. Repair that directory or set stateDirectory, and run recovery"),
+    NOT_PREPARED("BSTP2818W", "%s: transaction branch %s could not be prepared: %s. The transaction is rolled back. "
+            + "Fix that cause in the database"),
     WATCHING("BSTP5000I", "%s: the database does not list transaction branch %s, so it has probably ended; Backstop "
             + "looks for it for %d more seconds, and carries out its %s if it appears"),
     HEURISTIC("BSTP5001E", "%s: the decision was to %s transaction branch %s, but the database reports a heuristic "
-            + "outcome (XA code %d); compare its rows with the messages, and have the database forget the branch"),
-    VANISHED("BSTP5002E", "%s: the database refused to commit transaction branch %s, and no longer lists it: %s; "
-            + "check that its rows are there"),
+            + "outcome (XA code %d). Rows and messages may disagree. Compare its rows with the messages, and have the "
+            + "database forget the branch"),
+    VANISHED("BSTP5002E", "%s: the database refused to commit transaction branch %s, and no longer lists it: %s. Its "
+            + "rows may be missing. Check that its rows are there"),
     NEVER_RECOVERED("BSTP6100W", "%s: data source %s is unsafe: %s; %s"),
-    UNCLAIMED("BSTP5003W", "%s: the decision %s for transaction branch %s is not being carried out: %s"),
-    ABANDONED("BSTP6300W", "%s: the transaction has failed, but the server left its branch %s prepared; Backstop rolls "
-            + "it back"),
-    NO_CHANNEL("BSTP6301W", "listener ports cannot reach the data sources, so they miss an outage that a bean "
-            + "catches: %s"),
-    MARKER_FAILED("BSTP6000W", "%s: cannot update %s: %s; make the directory writable, and until then start the "
-            + "database before the server"),
-    NO_MXBEAN("BSTP5004W", "the databases' pending transaction branches appear only in the log: %s");
+    UNCLAIMED("BSTP5003W", "%s: the decision %s for transaction branch %s is not being carried out: %s. Its rows may "
+            + "stay locked. Restore that data source, or finish the branch by hand and delete the file"),
+    ABANDONED("BSTP6300W", "%s: the transaction has failed, but the server left its branch %s prepared. Backstop rolls "
+            + "it back. To avoid this, use XA for every pool of the transaction"),
+    NO_CHANNEL("BSTP6301W", "listener ports cannot reach the data sources, so they miss an outage that a bean catches: "
+            + "%s. Fix that cause, and restart the server"),
+    MARKER_FAILED("BSTP6000W", "%s: cannot update %s: %s. Recovery after a crash may not wait for the database. Make "
+            + "the directory writable, and until then start the database before the server"),
+    NO_MXBEAN("BSTP5004W", "the databases' pending transaction branches appear only in the log: %s. Until you fix that "
+            + "cause, watch the log for BSTP2812W");
 
     /** In the jar for PostgreSQL, relocation makes this the name of that jar's package. */
     private static final Logger LOG = System.getLogger("io.github.backstop.jdbc");
