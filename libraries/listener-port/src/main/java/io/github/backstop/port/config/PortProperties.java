@@ -25,7 +25,7 @@ public final class PortProperties {
                     + "by time, with retryFor=900, recoveryInterval=5, no limit on recoveryRetries, and "
                     + "stateRetention=OPERATOR.")
             .withInteraction("Set for all ports, it applies to each port that sets none. A value that cannot "
-                    + "apply to a port is left out, with a warning.");
+                    + "apply to a port is ignored, with a warning.");
 
     public static final PropertyDefinition<Integer> MAXIMUM_RETRIES = PropertyDefinition
             .of("maximumRetries", Integer.class, 0, "Number of failed deliveries of one message at which the port "
