@@ -20,6 +20,7 @@ import io.github.backstop.port.rules.DestinationFacts;
 import io.github.backstop.port.state.StoppedBy;
 import io.github.backstop.ra.config.ActivationConfig;
 import io.github.backstop.ra.config.ConnectionSettings;
+import io.github.backstop.ra.config.SubscriptionSettings;
 import io.github.backstop.ra.consumer.MarkingConsumer;
 import io.github.backstop.runtime.FailureFindings;
 import io.github.backstop.runtime.ListenerPort;
@@ -144,7 +145,17 @@ public record PortCheck(ListenerPort port, ActivationConfig config, Supplier<Lis
         } else {
             found.addAll(connection());
         }
+        config.subscription().filter(SubscriptionSettings::durable).map(this::earlierSubscription)
+                .ifPresent(found::add);
         return found;
+    }
+
+    /** Only an administrator can list subscriptions, and each kind of server names them in its own way. */
+    private Finding earlierSubscription(SubscriptionSettings subscription) {
+        return Finding.unchecked(subject(), "whether an earlier subscription to topic " + subscription.topic()
+                + ", such as that of the server which this one replaced, still holds publications that the port will "
+                + "never get", Remedy.of("run", "DISPLAY SUB(*) TOPICSTR DEST")
+                        .and("; ", "move any backlog with backstop queue-work, as docs/reference/topics.md describes"));
     }
 
     /** A port whose settings could never be read shows the defaults, with which it will not run. */
