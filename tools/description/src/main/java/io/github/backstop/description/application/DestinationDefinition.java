@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.description.application;
 
+import io.github.backstop.description.rules.AdapterVerdict;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -81,7 +82,7 @@ public record DestinationDefinition(Path file, String name, String type, String 
         } else if (!unknown.isEmpty()) {
             return Optional.of("it has the properties " + unknown);
         }
-        return new AdapterRules(mqProperties()).refusals().stream().findFirst().map(refusal -> "it has " + refusal);
+        return AdapterVerdict.ofDestination(mqProperties()).stream().findFirst().map(refusal -> "it has " + refusal);
     }
 
     String repair() {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.description.application;
 
+import io.github.backstop.description.rules.AdapterVerdict;
 import io.github.backstop.port.rules.ImpliedOrder;
 import io.github.backstop.port.rules.SettingsDecision;
 import java.util.HashMap;
@@ -32,7 +33,7 @@ public final class ProductionProfile {
         Map<String, String> port = new HashMap<>(activation);
         port.putAll(settings);
         port.put("profile", NAME);
-        return AdapterRules.decide(port);
+        return AdapterVerdict.decide(port);
     }
 
     /** The profile changes only defaults, so a limit that is carried over would stop the port as before. */

@@ -24,9 +24,8 @@ final class Format {
     static final PropertyTable FACTORY_PROPERTIES = AdapterProperties.CONNECTION.and(AdapterProperties.FACTORY_ONLY)
             .without(PropertyTable.of(AdapterProperties.QUEUE_MANAGER));
     static final PropertyTable PORT_PROPERTIES = AdapterProperties.PORT_OBJECT
-            .without(PropertyTable.of(PortProperties.LISTENER_PORT, AdapterProperties.QUEUE_NAME))
-            .and(PropertyTable.of(PropertyDefinition.of("queueName", String.class, "",
-                    "Name of the queue to consume from, instead of destinationLookup.")));
+            .without(PropertyTable.of(PortProperties.LISTENER_PORT,
+                    AdapterProperties.PORT_OBJECT.find("otherProperties").orElseThrow()));
 
     private static final AllowedValues<String> NAME = new AllowedValues<>(
             name -> !name.isBlank() && name.equals(name.strip()) && !name.matches("(?s)<<|.*(\\$\\{|\\p{Cc}).*"),

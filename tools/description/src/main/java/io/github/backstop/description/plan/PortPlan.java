@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.description.plan;
 
-import io.github.backstop.description.application.AdapterRules;
 import io.github.backstop.description.application.TargetServer;
 import io.github.backstop.description.archive.BeanBinding;
+import io.github.backstop.description.rules.AdapterVerdict;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -59,7 +59,7 @@ public record PortPlan(String name, Map<String, String> settings, Map<String, St
             binding.put("useJNDI", "false");
         }
         // Servers have a specification validated before the port is read. A lookup defers that part.
-        if (lookups.containsKey(FACTORY) && !new AdapterRules(declared).connection().refusals().isEmpty()) {
+        if (lookups.containsKey(FACTORY) && !AdapterVerdict.ofConnection(declared).isEmpty()) {
             binding.put(FACTORY, jndi.apply(lookups.get(FACTORY)));
         }
         if (server == TargetServer.LIBERTY) {
@@ -74,7 +74,7 @@ public record PortPlan(String name, Map<String, String> settings, Map<String, St
             binding.put(DESTINATION, jndi.apply(lookups.get(DESTINATION)));
         }
         bean.properties().forEach((name, value) -> {
-            if (declared.getOrDefault(name, "").contains("${") && AdapterRules.restricts(name)) {
+            if (declared.getOrDefault(name, "").contains("${") && AdapterVerdict.restricts(name)) {
                 binding.putIfAbsent(name, value); // only the old server could expand the bean's expression
             }
         });

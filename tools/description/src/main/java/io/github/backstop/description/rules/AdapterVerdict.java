@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -30,6 +31,8 @@ public final class AdapterVerdict {
     private static final PropertyTable OF_A_FACTORY = AdapterProperties.CONNECTION.and(AdapterProperties.FACTORY_ONLY);
     /** What stands for a variable. A property that allows none of them is left unset. */
     private static final List<String> STAND_INS = List.of("A", "file:/table");
+    /** Those that IBM ties to SSL 3.0 and TLS 1.0, or with RC4 or 3DES. Only a handshake would show it. */
+    private static final Pattern OBSOLETE_SUITE = Pattern.compile("(?i).*_(SHA|MD5)");
 
     private AdapterVerdict() { }
 
@@ -37,6 +40,10 @@ public final class AdapterVerdict {
     public static Optional<Refusal> ofValue(PropertyDefinition<?> property, String value) {
         if (value.isBlank() || hasVariable(value)) {
             return Optional.empty();
+        }
+        if (property.name().equals("sslCipherSuite") && OBSOLETE_SUITE.matcher(value.strip()).matches()) {
+            return Optional.of(new Refusal(property.name(), value, "needs a suite of TLS 1.2 or later, as Java has "
+                    + "disabled the others; give the channel a newer CipherSpec"));
         }
         Map<String, String> given = Map.of(property.name(), value);
         return refusal(given, () -> property.parse(specification(given).given().get(property.name())));

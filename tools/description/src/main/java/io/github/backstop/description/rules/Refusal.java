@@ -12,7 +12,8 @@ import io.github.backstop.common.property.InvalidPropertyException;
 public record Refusal(String property, String value, String reason) {
     static Refusal of(InvalidPropertyException refused, String value) {
         boolean expects = refused.getMessage().endsWith("is invalid; expected " + refused.allowed());
-        return new Refusal(refused.property(), value, (expects ? "expects " : "refuses that: ") + refused.allowed());
+        String expectation = value.isEmpty() ? "requires " + refused.property() + " to be " : "expects ";
+        return new Refusal(refused.property(), value, (expects ? expectation : "refuses that: ") + refused.allowed());
     }
 
     /** Returns one line, which reads as the object of "has". */

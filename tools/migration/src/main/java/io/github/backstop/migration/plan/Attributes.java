@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.migration.plan;
 
-import io.github.backstop.description.application.AdapterRules;
 import io.github.backstop.description.archive.Source;
+import io.github.backstop.description.rules.Refusal;
 import io.github.backstop.migration.cell.Resource;
 import io.github.backstop.migration.plan.Finding.Kind;
 import java.util.HashMap;
@@ -113,8 +113,8 @@ final class Attributes {
         findings.add(jndiName, Finding.routine(kind, source, subject + " " + text));
     }
 
-    void reportRefusals(AdapterRules rules) {
-        rules.refusals().forEach(refusal -> report(Kind.VALUE_NOT_ALLOWED, "has " + refusal));
+    void reportRefusals(List<Refusal> refusals) {
+        refusals.forEach(refusal -> report(Kind.VALUE_NOT_ALLOWED, "has " + refusal));
     }
 
     void reportRemaining() {

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.migration.plan;
 
-import io.github.backstop.description.application.AdapterRules;
 import io.github.backstop.description.application.Origin;
 import io.github.backstop.description.plan.DestinationPlan;
 import io.github.backstop.description.plan.Placeholder;
 import io.github.backstop.description.plan.PortPlan;
+import io.github.backstop.description.rules.AdapterVerdict;
 import io.github.backstop.migration.cell.Resource;
 import io.github.backstop.migration.plan.Finding.Kind;
 import java.util.LinkedHashMap;
@@ -59,7 +59,7 @@ final class Destinations {
         // only WebSphere's console uses these
         from.drop("queueManagerHost", "queueManagerPort", "serverConnectionChannelName", "userName", "password");
         from.reportRemaining();
-        from.reportRefusals(new AdapterRules(properties));
+        from.reportRefusals(AdapterVerdict.ofDestination(properties));
         String type = destination.isTopic() ? "Topic" : "Queue";
         boolean named = properties.containsKey("base" + type + "Name");
         Map<String, Placeholder> variables = new LinkedHashMap<>();

@@ -1,13 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.migration.plan;
 
-import io.github.backstop.description.application.AdapterRules;
 import io.github.backstop.description.application.Change;
 import io.github.backstop.description.application.EnvironmentVariable;
 import io.github.backstop.description.application.Origin;
 import io.github.backstop.description.application.TargetServer;
 import io.github.backstop.description.archive.BeanBinding;
 import io.github.backstop.description.plan.PortPlan;
+import io.github.backstop.description.rules.AdapterVerdict;
+import io.github.backstop.description.rules.Refusal;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.HashMap;
@@ -48,14 +49,15 @@ record PortCheck(PortPlan port, BeanBinding bean, ServerResources resources) {
 
     private List<String> refusals(TargetServer server) {
         Map<String, String> all = specification(bean, server);
-        List<String> refusals = new ArrayList<>(new AdapterRules(all).refusals());
+        List<String> refusals = new ArrayList<>(texts(AdapterVerdict.ofValues(all)));
         Map<String, String> factory = factory();
         all.putAll(factory);
         boolean topic = port.activation().getOrDefault("destinationType", "").endsWith("Topic");
-        refusals.addAll(new AdapterRules(all).port(topic).refusals()); // an activation also checks the bean alone
+        refusals.addAll(texts(AdapterVerdict.ofPort(all, topic))); // an activation also checks the bean alone
         all.putAll(port.settings());
-        refusals.addAll(new AdapterRules(all).connection().port(topic).refusals());
-        refusals.removeAll(new AdapterRules(factory).connection().refusals()); // the factory's own findings
+        refusals.addAll(texts(AdapterVerdict.ofConnection(all)));
+        refusals.addAll(texts(AdapterVerdict.ofPort(all, topic)));
+        refusals.removeAll(texts(AdapterVerdict.ofConnection(factory))); // the factory's own findings
         if (port.beans().size() > 1 && all.containsKey("clientId")) {
             refusals.add("a clientId, which the other beans of its port cannot use as well");
         } else if (port.beans().size() > 1 && !common(bean, server).equals(common(port.beans().get(0), server))) {
@@ -71,6 +73,10 @@ record PortCheck(PortPlan port, BeanBinding bean, ServerResources resources) {
         return refusals;
     }
 
+    private static List<String> texts(List<Refusal> refusals) {
+        return refusals.stream().map(Refusal::toString).toList();
+    }
+
     private Map<String, String> factory() {
         return resources.factories.properties(port.lookups().get(PortPlan.FACTORY));
     }
@@ -84,7 +90,7 @@ record PortCheck(PortPlan port, BeanBinding bean, ServerResources resources) {
             overridden.add("hostName");
         }
         texts.forEach((name, text) -> {
-            List<String> refused = new AdapterRules(Map.of(name, text)).refusals();
+            List<String> refused = texts(AdapterVerdict.ofValues(Map.of(name, text)));
             String expression = "an expression in " + name + ", which ";
             if (overridden.contains(name.replace("username", "userName"))) {
                 if (refusals.removeAll(refused)) {
@@ -133,7 +139,7 @@ record PortCheck(PortPlan port, BeanBinding bean, ServerResources resources) {
     private Map<String, String> common(BeanBinding of, TargetServer server) {
         Map<String, String> common = new TreeMap<>(specification(of, server));
         common.keySet().removeIf(name -> name.matches(PER_BEAN)
-                || !(AdapterRules.restricts(name) || name.matches(FREE_TEXT)) || factory().containsKey(name));
+                || !(AdapterVerdict.restricts(name) || name.matches(FREE_TEXT)) || factory().containsKey(name));
         common.values().removeAll(Set.of("Auto-acknowledge", "NonDurable"));
         return common;
     }

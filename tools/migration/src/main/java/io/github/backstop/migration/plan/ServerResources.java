@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.migration.plan;
 
-import io.github.backstop.description.application.AdapterRules;
 import io.github.backstop.description.application.DefinedResources;
 import io.github.backstop.description.application.DestinationDefinition;
 import io.github.backstop.description.application.JndiNames;
@@ -10,6 +9,7 @@ import io.github.backstop.description.archive.Application;
 import io.github.backstop.description.archive.BeanBinding;
 import io.github.backstop.description.archive.Source;
 import io.github.backstop.description.plan.UniqueNames;
+import io.github.backstop.description.rules.AdapterVerdict;
 import io.github.backstop.migration.cell.Cell;
 import io.github.backstop.migration.cell.ListenerPortConfig;
 import io.github.backstop.migration.cell.Resource;
@@ -85,7 +85,7 @@ final class ServerResources {
     }
 
     private void reportKept(Map<String, String> values, Source source) {
-        new AdapterRules(values).connection().refusals().forEach(refusal ->
+        AdapterVerdict.ofConnection(values).forEach(refusal ->
                 findings.add(Kind.EDITED, source, "the edited file keeps " + refusal));
     }
 

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.migration.plan;
 
-import io.github.backstop.description.application.AdapterRules;
 import io.github.backstop.description.application.Change;
 import io.github.backstop.description.application.JndiNames;
 import io.github.backstop.description.application.ModuleMessaging.Use;
@@ -13,6 +12,7 @@ import io.github.backstop.description.archive.ModuleConfig;
 import io.github.backstop.description.archive.Reference;
 import io.github.backstop.description.archive.Source;
 import io.github.backstop.description.plan.PortPlan;
+import io.github.backstop.description.rules.AdapterVerdict;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -141,7 +141,7 @@ final class UnsettledMessaging {
     private void properties(BeanBinding bean, PortPlan port, Map<String, Path> files) {
         for (String name : resources.leftBehind.getOrDefault(bean, List.of())) {
             // the port's object overrides the bean
-            boolean reachesAdapter = AdapterRules.restricts(name) && bean.properties().get(name)
+            boolean reachesAdapter = AdapterVerdict.restricts(name) && bean.properties().get(name)
                     .equals(port.settings().getOrDefault(name, bean.declared().get(name)));
             // the pairs within arbitraryProperties count as properties
             Path file = files.getOrDefault(name, bean.declared().containsKey("arbitraryProperties") ? null

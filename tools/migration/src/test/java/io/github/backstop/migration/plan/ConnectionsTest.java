@@ -3,8 +3,8 @@ package io.github.backstop.migration.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.backstop.description.application.AdapterRules;
 import io.github.backstop.description.archive.Source;
+import io.github.backstop.description.rules.AdapterVerdict;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -31,7 +31,7 @@ class ConnectionsTest {
                 .containsEntry("queueManager", "*ORDERS");
         assertThat(findings.list()).isEmpty();
 
-        assertThat(new AdapterRules(migrate(Map.of("ccdtUrl", "file:/etc/mq/ccdt.json"))).connection().refusals())
-                .containsExactly("ccdtURL, but the adapter then requires queueManager");
+        assertThat(AdapterVerdict.ofConnection(migrate(Map.of("ccdtUrl", "file:/etc/mq/ccdt.json")))).singleElement()
+                .asString().startsWith("no queueManager, but the adapter refuses that: with ccdtURL");
     }
 }

@@ -1,22 +1,21 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.github.backstop.migration;
+package io.github.backstop.description.rules;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.backstop.description.application.AdapterRules;
 import io.github.backstop.ra.config.GeneratedPort;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-class AdapterRulesTest {
+class OfflineVerdictTest {
 
     @Test
     void itRefusesTheModesThatTheAdapterRefuses() {
         assertThat(GeneratedPort.all().limit(1000)).allSatisfy(port -> {
             String verdict = port.adaptersVerdict();
 
-            assertThat(new AdapterRules(port.activation()).port(port.isTopic()).refusals())
+            assertThat(AdapterVerdict.ofPort(port.activation(), port.isTopic()).stream().map(Refusal::toString).toList())
                     .isEqualTo(verdict.startsWith("starts") ? List.of()
                             : List.of(verdict.replace(" is invalid; expected", ", but the adapter expects")));
         });
@@ -24,7 +23,6 @@ class AdapterRulesTest {
 
     @Test
     void aVariableRefusesNoOtherSetting() {
-        assertThat(new AdapterRules(Map.of("keepOrder", "true", "retryFor", "${time}")).port(false).refusals())
-                .isEmpty();
+        assertThat(AdapterVerdict.ofPort(Map.of("keepOrder", "true", "retryFor", "${time}"), false)).isEmpty();
     }
 }
