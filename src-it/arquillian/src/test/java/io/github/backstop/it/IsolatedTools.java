@@ -2,7 +2,7 @@
 package io.github.backstop.it;
 
 import io.github.backstop.cli.CommandTree;
-import io.github.backstop.description.write.AsadminCommands;
+import io.github.backstop.description.payara.AsadminCommands;
 import io.github.backstop.migration.cell.Cell;
 import io.github.backstop.migration.plan.Planner;
 import io.github.backstop.migration.plan.ServerPlan;

@@ -4,7 +4,7 @@ package io.github.backstop.servers;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.backstop.description.application.XmlDocuments;
-import io.github.backstop.description.write.AsadminCommands;
+import io.github.backstop.description.payara.AsadminCommands;
 import io.github.backstop.migration.cell.Cell;
 import io.github.backstop.migration.plan.Planner;
 import io.github.backstop.migration.plan.ServerPlan;

@@ -2,12 +2,12 @@
 package io.github.backstop.description.render;
 
 import io.github.backstop.description.application.TargetServer;
+import io.github.backstop.description.payara.AsadminCommands;
+import io.github.backstop.description.payara.PayaraGroupScript;
 import io.github.backstop.description.plan.DataSourcePlan;
 import io.github.backstop.description.plan.Installation;
-import io.github.backstop.description.write.AsadminCommands;
 import io.github.backstop.description.write.ConsoleFiles;
 import io.github.backstop.description.write.LibertyServer;
-import io.github.backstop.description.write.PayaraGroupScript;
 import io.github.backstop.description.write.ProductionQueues;
 import io.github.backstop.description.write.ServerDataSources;
 import io.github.backstop.description.write.WildFlyCommands;

@@ -16,16 +16,11 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** How each server spells literal text, environment variables and global JNDI names. */
 public record Dialect(TargetServer server, Origin origin, Set<String> created, Map<String, PoolPlan> pools) {
-    private static final Set<String> ROWS_OF_THE_FORM = Set.of("listenerPort", "connectionFactoryLookup",
-            "destinationLookup", "description", "initialState", "maximumSessions", "maximumRetries", "maximumMessages",
-            "profile", "keepOrder", "retryFor", "poisonExceptions", "outageExceptions");
-
     public Dialect(TargetServer server, Installation plan) {
         this(server, plan.origin(), Stream.of(plan.pools().stream().map(PoolPlan::jndiName),
                 plan.destinations().stream().map(DestinationPlan::jndiName),
@@ -50,7 +45,7 @@ public record Dialect(TargetServer server, Origin origin, Set<String> created, M
     }
 
     /** The input's variables stay variables, and everything else is text. */
-    private Map<String, String> values(Map<String, String> properties) {
+    public Map<String, String> values(Map<String, String> properties) {
         Map<String, String> spelt = new LinkedHashMap<>(properties);
         spelt.replaceAll((name, value) -> origin.spell(value, Dialect::text, this::variable));
         return spelt;
@@ -79,19 +74,8 @@ public record Dialect(TargetServer server, Origin origin, Set<String> created, M
 
     /** A destination that can be cast to IBM's classes takes all but its names in one property. */
     public Map<String, String> properties(DestinationPlan destination, boolean castable) {
-        return joined(properties(destination.properties(), destination.variables()), "options",
-                name -> castable && !name.startsWith("base"));
-    }
-
-    /** Moves some properties into a single one, as {@code name=value; name=value}. */
-    private static Map<String, String> joined(Map<String, String> all, String property, Predicate<String> moves) {
-        String pairs = all.keySet().stream().filter(moves).toList().stream()
-                .map(name -> name + "=" + all.remove(name).replaceAll("[;\\\\]", "\\\\$0"))
-                .collect(Collectors.joining("; "));
-        if (!pairs.isEmpty()) {
-            all.put(property, pairs);
-        }
-        return all;
+        Map<String, String> all = properties(destination.properties(), destination.variables());
+        return castable ? Packed.OPTIONS.pack(all) : all;
     }
 
     private Map<String, String> properties(Map<String, String> known, Map<String, Placeholder> secrets) {
@@ -100,10 +84,8 @@ public record Dialect(TargetServer server, Origin origin, Set<String> created, M
         return all;
     }
 
-    /** On Payara, a port is a {@code BackstopListenerPort} as in the guide, whose form has only the common rows. */
     public Map<String, String> properties(PortPlan port) {
-        return joined(values(port.administered(this::jndi)), "otherProperties",
-                name -> server == TargetServer.PAYARA && !ROWS_OF_THE_FORM.contains(name));
+        return values(port.administered(this::jndi));
     }
 
     public Map<String, String> activation(PortPlan port, BeanBinding bean, Namespace namespace) {

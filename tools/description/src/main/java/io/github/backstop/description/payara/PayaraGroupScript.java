@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.github.backstop.description.write;
+package io.github.backstop.description.payara;
 
 import io.github.backstop.description.plan.Installation;
+import io.github.backstop.description.server.ServerObject;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -42,18 +43,20 @@ public final class PayaraGroupScript {
     private PayaraGroupScript() { }
 
     public static String of(Installation plan) {
-        return START + AsadminCommands.configuration(plan).stream()
+        List<ServerObject> objects = PayaraObjects.of(plan);
+        return START + AsadminCommands.configuration(objects)
                 .map(setting -> "asadmin set \"configs.config.$2." + setting + "\"\n").collect(Collectors.joining())
-                + AsadminCommands.nodeId("\"$2\"") + AsadminCommands.jvmOption("\"$2\"")
-                + "export AS_ADMIN_TARGET=\"$2\"\n" + AsadminCommands.systemProperties(plan)
+                + AsadminCommands.nodeId("\"$2\"") + AsadminCommands.jvmOptions(objects, "\"$2\"")
+                + "export AS_ADMIN_TARGET=\"$2\"\n" + AsadminCommands.systemProperties(objects)
                 + "export AS_ADMIN_TARGET=\"$1\"\n"
-                + AsadminCommands.lines(AsadminCommands.of(plan).stream().flatMap(PayaraGroupScript::withReference))
+                + AsadminCommands.lines(AsadminCommands.resources(objects).stream()
+                        .flatMap(PayaraGroupScript::withReference))
                 + CONSOLE;
     }
 
     /** Payara does not give a group the resources that are created with it as their target. */
     private static Stream<List<String>> withReference(List<String> command) {
         return !command.get(0).matches("create-(admin-object|\\w+-resource)") ? Stream.of(command) : Stream.of(command,
-                AsadminCommands.command(List.of("create-resource-ref"), command.get(command.size() - 1)));
+                Asadmin.command(List.of("create-resource-ref"), command.get(command.size() - 1)));
     }
 }
