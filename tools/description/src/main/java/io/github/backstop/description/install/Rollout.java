@@ -1,0 +1,164 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.description.install;
+
+import io.github.backstop.description.install.Comparison.Rules;
+import io.github.backstop.description.install.PortConsole.PortState;
+import io.github.backstop.description.server.Change;
+import io.github.backstop.description.server.Interruption;
+import io.github.backstop.description.server.RefusedException;
+import io.github.backstop.description.server.ServerDriver;
+import io.github.backstop.description.server.ServerObject;
+import io.github.backstop.description.server.ServerObject.Id;
+import io.github.backstop.description.server.Work;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Changes the server, waits for its ports, and goes back if the server or a port refuses. The record is written before
+ * the first change and after the last, so the next run knows of all that a kill can leave.
+ */
+record Rollout(ServerDriver driver, PortWatch watch, RecordDirectory directory, Survey before, Checksums checksums) {
+
+    /** Returns each object that the server may have from an installation, in its newest form. */
+    static List<ServerObject> known(InstallRecord record, Release wanted) {
+        return List.copyOf(Comparison.byId(Stream.of(record.installed().stream(), record.unfinished().stream(),
+                Stream.of(wanted)).flatMap(all -> all).flatMap(release -> release.objects().stream()).toList())
+                .values());
+    }
+
+    static boolean needsRestart(ServerDriver driver, List<Change> changes) {
+        return changes.stream().anyMatch(change -> driver.interruption(change) == Interruption.RESTART);
+    }
+
+    void run(InstallRecord record, Release wanted, Work planned, boolean goesBack)
+            throws IOException, InterruptedException, RefusedException {
+        Release installed = record.installed().orElse(Release.NONE);
+        Set<String> removed = new TreeSet<>(installed.ports());
+        record.unfinished().forEach(release -> removed.addAll(release.ports()));
+        removed.removeAll(wanted.ports());
+        Set<String> awaited = new TreeSet<>(before.deployedPorts());
+        awaited.addAll(wanted.ports());
+        awaited.removeAll(removed);
+
+        InstallRecord begun = record.beginning(wanted, goesBack, planned.changedVariables());
+        Map<String, PortState> troubled;
+        if (planned.changes().isEmpty() && !planned.restart()) {
+            troubled = watch.await(awaited, Set.of());
+        } else {
+            Work work = withCopies(planned);
+            // The server's own values, except for what an unfinished installation has left there
+            List<ServerObject> wayBack = directory.keep(record.unfinished().isEmpty() ? before.objects()
+                    : new Comparison(installed.objects(), record, before.objects(), Rules.PLAIN, checksums).objects(),
+                    checksums);
+            directory.write(begun);
+            try {
+                troubled = change(work, awaited, before.refusedPorts());
+            } catch (RefusedException | IOException failure) {
+                throw goBack(record, begun, withKnownFiles(wayBack, installed), work, failure);
+            }
+        }
+        finish(begun.finishing(wanted, planned.variables()));
+        removed.forEach(port -> say("The port " + port + " counts as missing once it no longer runs. If it has gone for"
+                + " good, run: backstop retire " + port));
+        if (!troubled.isEmpty()) {
+            throw new RefusedException("The server has the file's set-up, but these ports do not work:"
+                    + PortWatch.list(troubled) + "\nRun backstop check for the cause and its fix.");
+        }
+        say("Done. Test the server with backstop check.");
+    }
+
+    private Map<String, PortState> change(Work work, Set<String> awaited, Set<String> refusedBefore)
+            throws IOException, InterruptedException, RefusedException {
+        driver.apply(work);
+        List<String> ports = work.restart() ? List.of() : work.changes().stream()
+                .filter(change -> !change.isRemoval() && driver.interruption(change) == Interruption.PORT)
+                .map(change -> Wording.name(change.object())).filter(before.deployedPorts()::contains).toList();
+        for (String port : ports) {
+            say("Applying the settings of " + port);
+            watch.console().apply(port);
+        }
+        say("Waiting for the ports");
+        Map<String, PortState> troubled = watch.await(awaited, refusedBefore);
+        Set<String> refused = PortWatch.newlyRefused(troubled, refusedBefore);
+        if (!refused.isEmpty()) {
+            troubled.keySet().retainAll(refused);
+            throw new RefusedException("A port refuses its settings:" + PortWatch.list(troubled));
+        }
+        return troubled;
+    }
+
+    /** Returns the error with which the installation ends. */
+    private RefusedException goBack(InstallRecord record, InstallRecord begun, List<ServerObject> wayBack, Work failed,
+            Exception failure) throws InterruptedException {
+        String cause = failure instanceof RefusedException ? failure.getMessage() : failure.toString();
+        if (record.installed().isEmpty()) {
+            return new RefusedException(cause + "\nThe first installation is incomplete. Fix the cause, and run "
+                    + "install again.");
+        }
+        say(cause);
+        say("Going back");
+        Release installed = record.installed().get();
+        Set<String> awaited = before.unseen().isEmpty() ? before.deployedPorts() : installed.ports();
+        try {
+            // Each difference goes back, so the record only has to say which objects and files to expect.
+            Comparison comparison = new Comparison(wayBack, begun, driver.read(known(begun, installed)), Rules.FORCE,
+                    new Checksums());
+            boolean restart = failed.restart() || needsRestart(driver, comparison.changes()) || !driver.isRunning();
+            Map<String, PortState> troubled = change(new Work(comparison.changes(), comparison.objects(), Map.of(),
+                    Set.of(), restart), awaited, awaited);
+            // While a port is absent, the record stays open, so that the next installation restarts the server.
+            if (troubled.values().stream().allMatch(PortState::isDeployed)) {
+                retireNewPorts(begun, installed);
+                finish(record.goneBack(failed.changedVariables()));
+            }
+            return new RefusedException("The installation has failed, and the server is back at its earlier set-up."
+                    + (failed.changedVariables().isEmpty() ? "" : " It may have the new secrets.")
+                    + (troubled.isEmpty() ? "" : " These ports do not work:" + PortWatch.list(troubled)));
+        } catch (RefusedException | IOException alsoFailed) {
+            return new RefusedException("The way back has failed too: " + alsoFailed.getMessage()
+                    + "\nFix the cause. Then run install again, or install --previous.");
+        }
+    }
+
+    /** The console would miss a port that only the failed installation has brought. */
+    private void retireNewPorts(InstallRecord begun, Release installed)
+            throws IOException, InterruptedException, RefusedException {
+        Set<String> brought = begun.unfinished().stream().flatMap(release -> release.ports().stream())
+                .filter(port -> !installed.ports().contains(port) && !before.ports().containsKey(port))
+                .collect(Collectors.toSet());
+        for (Map.Entry<String, PortState> port : watch.console().ports().entrySet()) {
+            if (brought.contains(port.getKey()) && !port.getValue().isDeployed()) {
+                watch.console().retire(port.getKey());
+            }
+        }
+    }
+
+    /** A file that stays because somebody has deployed it by hand must outlast the change of its object. */
+    private Work withCopies(Work work) throws IOException {
+        List<ServerObject> objects = directory.keep(work.objects(), checksums);
+        Map<Id, ServerObject> copies = Comparison.byId(objects);
+        return new Work(work.changes().stream().map(change -> new Change(change.before(),
+                change.after().map(object -> copies.get(object.id())), change.filesChanged())).toList(), objects,
+                work.variables(), work.changedVariables(), work.restart());
+    }
+
+    private static List<ServerObject> withKnownFiles(List<ServerObject> objects, Release installed) {
+        Map<Id, ServerObject> recorded = Comparison.byId(installed.objects());
+        return objects.stream().map(object -> object.files().isEmpty()
+                ? object.withFiles(recorded.getOrDefault(object.id(), object).files()) : object).toList();
+    }
+
+    private void finish(InstallRecord record) throws IOException {
+        directory.write(record);
+        directory.deleteCopiesUnknownTo(record);
+    }
+
+    private void say(String line) {
+        watch.progress().accept(line);
+    }
+}

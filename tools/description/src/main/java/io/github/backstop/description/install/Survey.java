@@ -1,0 +1,81 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.description.install;
+
+import io.github.backstop.description.install.PortConsole.Health;
+import io.github.backstop.description.install.PortConsole.PortState;
+import io.github.backstop.description.server.RefusedException;
+import io.github.backstop.description.server.ServerDriver;
+import io.github.backstop.description.server.ServerObject;
+import io.github.backstop.description.server.ServerObject.Id;
+import io.github.backstop.description.server.ServerObject.Kind;
+import java.io.IOException;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+
+/**
+ * The server before an installation.
+ *
+ * @param unseen why its ports are not known; empty if they are
+ */
+record Survey(List<ServerObject> objects, boolean running, Map<String, PortState> ports, String unseen) {
+
+    static Survey of(ServerDriver driver, PortConsole console, List<ServerObject> known)
+            throws IOException, InterruptedException, RefusedException {
+        boolean running = driver.isRunning();
+        List<ServerObject> objects = driver.read(known);
+        if (!running) {
+            return new Survey(objects, false, Map.of(), "The server does not run.");
+        }
+        try {
+            return new Survey(objects, true, console.ports(), "");
+        } catch (IOException | RefusedException unseen) {
+            return new Survey(objects, true, Map.of(), String.valueOf(unseen.getMessage()));
+        }
+    }
+
+    boolean hasAdapter() {
+        return objects.stream().anyMatch(object -> object.kind() == Kind.ADAPTER);
+    }
+
+    Set<String> deployedPorts() {
+        return portsThatAre(PortState::isDeployed);
+    }
+
+    Set<String> refusedPorts() {
+        return portsThatAre(state -> state.health() == Health.REFUSED);
+    }
+
+    private Set<String> portsThatAre(Predicate<PortState> test) {
+        Set<String> names = new TreeSet<>(ports.keySet());
+        names.removeIf(name -> !test.test(ports.get(name)));
+        return names;
+    }
+
+    /** Returns what a server without a record has, as if it had been installed, without the team's others. */
+    Release asInstalled(Release wanted, PortConsole console)
+            throws IOException, InterruptedException, RefusedException {
+        Map<Id, ServerObject> file = Comparison.byId(wanted.objects());
+        List<ServerObject> own = objects.stream()
+                .filter(found -> file.containsKey(found.id()) || found.kind() == Kind.APPLICATION)
+                .map(found -> withoutSecrets(found, file.getOrDefault(found.id(), found.withProperties(Map.of()))))
+                .toList();
+        Set<Subscription> subscriptions = new HashSet<>();
+        for (String port : deployedPorts()) {
+            console.subscription(port).ifPresent(subscriptions::add);
+        }
+        return unseen.isEmpty() ? new Release(own, deployedPorts(), subscriptions)
+                : new Release(own, Set.of(), wanted.subscriptions());
+    }
+
+    private static ServerObject withoutSecrets(ServerObject found, ServerObject fromFile) {
+        Map<String, String> properties = new LinkedHashMap<>(found.properties());
+        found.properties().keySet().stream().filter(name -> Wording.holdsSecret(found, name, fromFile))
+                .forEach(name -> properties.compute(name, (same, secret) -> fromFile.properties().get(name)));
+        return found.withProperties(properties);
+    }
+}
