@@ -24,11 +24,10 @@ import java.util.stream.Stream;
  */
 record Rollout(ServerDriver driver, PortWatch watch, RecordDirectory directory, Survey before, Checksums checksums) {
 
-    /** Returns each object that the server may have from an installation, in its newest form. */
+    /** Returns each form of each object that the server may have from an installation, the wanted one first. */
     static List<ServerObject> known(InstallRecord record, Release wanted) {
-        return List.copyOf(Comparison.byId(Stream.of(record.installed().stream(), record.unfinished().stream(),
-                Stream.of(wanted)).flatMap(all -> all).flatMap(release -> release.objects().stream()).toList())
-                .values());
+        return Stream.of(Stream.of(wanted), record.unfinished().stream(), record.installed().stream())
+                .flatMap(all -> all).flatMap(release -> release.objects().stream()).distinct().toList();
     }
 
     static boolean needsRestart(ServerDriver driver, List<Change> changes) {

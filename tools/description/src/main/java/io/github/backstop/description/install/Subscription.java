@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.description.install;
 
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 
 /**
@@ -11,8 +14,21 @@ import java.util.function.UnaryOperator;
  */
 public record Subscription(String label, String key) {
 
-    /** @param values replaces the variables in a text */
-    public static Subscription of(String clientId, String name, UnaryOperator<String> values) {
+    /**
+     * Returns the one that a bean with these properties reads, if any.
+     *
+     * @param values replaces the variables in a text
+     */
+    public static Optional<Subscription> of(Map<String, String> properties, UnaryOperator<String> values) {
+        Map<String, String> any = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+        any.putAll(properties);
+        if (!values.apply(any.getOrDefault("subscriptionDurability", "")).strip().equalsIgnoreCase("Durable")) {
+            return Optional.empty();
+        }
+        return Optional.of(of(any.getOrDefault("clientId", ""), any.getOrDefault("subscriptionName", ""), values));
+    }
+
+    static Subscription of(String clientId, String name, UnaryOperator<String> values) {
         return new Subscription(name + (clientId.isEmpty() ? "" : " (clientId " + clientId + ")"),
                 Checksums.ofText(values.apply(clientId) + "\n" + values.apply(name)));
     }

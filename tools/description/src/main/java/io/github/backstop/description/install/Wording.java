@@ -32,6 +32,10 @@ final class Wording {
                 : object.name();
     }
 
+    static boolean namesSecret(String name) {
+        return SECRET_NAME.matcher(name).find();
+    }
+
     /** @param fromFile the file's form of the same object. What stands in place of its variable is a secret. */
     static boolean holdsSecret(ServerObject object, String property, ServerObject fromFile) {
         String value = object.property(property);
@@ -43,7 +47,7 @@ final class Wording {
         }
         boolean replacesVariable = fromFile.property(property).contains("${")
                 && !value.equals(fromFile.property(property));
-        boolean named = SECRET_NAME.matcher(object.kind() == Kind.SETTING ? object.name() + property : property).find();
+        boolean named = namesSecret(object.kind() == Kind.SETTING ? object.name() + property : property);
         return replacesVariable || named || SECRET_INSIDE.matcher(value).find();
     }
 

@@ -23,6 +23,8 @@ public interface ServerDriver {
     /**
      * Returns those of these objects that the server has, the other objects of Backstop's adapter, and the other
      * applications that are known to use it. It leaves out the server's defaults, and changes nothing.
+     *
+     * @param known may have several forms of one object, with the file's first
      */
     List<ServerObject> read(List<ServerObject> known) throws IOException, InterruptedException, RefusedException;
 
