@@ -2,12 +2,12 @@
 package io.github.backstop.description.render;
 
 import io.github.backstop.description.application.TargetServer;
+import io.github.backstop.description.liberty.LibertyServer;
 import io.github.backstop.description.payara.AsadminCommands;
 import io.github.backstop.description.payara.PayaraGroupScript;
 import io.github.backstop.description.plan.DataSourcePlan;
 import io.github.backstop.description.plan.Installation;
 import io.github.backstop.description.write.ConsoleFiles;
-import io.github.backstop.description.write.LibertyServer;
 import io.github.backstop.description.write.ProductionQueues;
 import io.github.backstop.description.write.ServerDataSources;
 import io.github.backstop.description.write.WildFlyCommands;
@@ -17,7 +17,6 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 
 /** The files that set up each kind of server, and the MQSC. */
 public final class NativeFiles {
@@ -32,8 +31,10 @@ public final class NativeFiles {
         }
         files.put("wildfly.cli", WildFlyCommands.script(plan));
         files.put("liberty-server.xml", LibertyServer.xml(plan));
-        files.put("liberty-jvm.options", plan.setup().runtime().propertiesOn(TargetServer.LIBERTY).entrySet().stream()
-                .map(property -> "-D" + property + "\n").collect(Collectors.joining()));
+        files.put("liberty-jvm.options", LibertyServer.jvmOptions(plan));
+        if (plan.console()) {
+            files.put("liberty-console.xml", LibertyServer.console(plan));
+        }
         files.put(ProductionQueues.FILE, ProductionQueues.script(plan));
         return files;
     }

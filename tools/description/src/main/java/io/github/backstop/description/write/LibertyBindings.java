@@ -5,6 +5,7 @@ import static io.github.backstop.description.application.XmlDocuments.children;
 
 import io.github.backstop.description.application.JndiNames;
 import io.github.backstop.description.application.XmlDocuments;
+import io.github.backstop.description.archive.BeanBinding;
 import io.github.backstop.description.archive.Descriptor;
 import io.github.backstop.description.archive.ModuleConfig;
 import io.github.backstop.description.archive.Reference;
@@ -29,7 +30,7 @@ import org.w3c.dom.Element;
  * Edits WebSphere's binding files, which Liberty reads too. A listener port becomes an activation specification, and
  * an authentication alias the factory that has its user. Everything else stays.
  */
-final class LibertyBindings {
+public final class LibertyBindings {
     private final ModuleConfig module;
     private final List<BoundReference> references;
     private final BeanDescriptors beans;
@@ -42,7 +43,7 @@ final class LibertyBindings {
         this.beans = beans;
         module = plan.module();
         references = plan.references();
-        beans.listeners().forEach(bean -> specifications.put(bean.bean(), LibertyServer.specificationId(bean)));
+        beans.listeners().forEach(bean -> specifications.put(bean.bean(), specificationId(bean)));
         plan.references().stream().filter(bound -> bound.target() == ApplicationPlan.Target.FACTORY)
                 // Liberty reads a reference's isolation level itself, so the copy without one serves all
                 .sorted(Comparator.comparing(bound -> module.components().settings()
@@ -183,5 +184,18 @@ final class LibertyBindings {
                 reference.removeChild(alias);
             }
         }
+    }
+
+    /** Returns the id of a bean's {@code jmsActivationSpec}. */
+    public static String specificationId(BeanBinding bean) {
+        if (bean.application().isEmpty()) {
+            return Dialect.text(bean.activationSpec()); // the application was not given, and keeps its bindings
+        }
+        return Dialect.text((bean.application().equals(bean.module()) ? "" : withoutSuffix(bean.application()) + "/")
+                + withoutSuffix(bean.module()) + "/" + bean.bean());
+    }
+
+    private static String withoutSuffix(String file) {
+        return file.replaceFirst("\\.(ear|jar|war)$", "");
     }
 }

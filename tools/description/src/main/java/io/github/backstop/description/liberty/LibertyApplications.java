@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.github.backstop.description.write;
+package io.github.backstop.description.liberty;
 
 import io.github.backstop.description.application.LibertyLocations;
 import io.github.backstop.description.application.Origin.ConfigElement;
 import io.github.backstop.description.archive.BeanBinding;
 import io.github.backstop.description.plan.ApplicationPlan;
 import io.github.backstop.description.plan.Installation;
+import io.github.backstop.description.server.ServerObject;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -35,10 +36,15 @@ final class LibertyApplications {
             Set<String> withPorts = plan.ports().stream().flatMap(port -> port.beans().stream())
                     .filter(bean -> bean.application().equals(application.name())).map(BeanBinding::bean)
                     .collect(Collectors.toSet());
-            elements.add(pointedAt(application, own.map(one -> unbind(one, withPorts)).orElse(new ConfigElement(
-                    file.endsWith(".jar") ? "ejbApplication" : "application", Map.of(), "", List.of()))));
+            ServerObject object = LibertyObjects.application(application);
+            elements.add(own.map(one -> pointedAt(object, unbind(one, withPorts))).orElseGet(() -> element(object)));
         }
         return elements;
+    }
+
+    static ConfigElement element(ServerObject application) {
+        return pointedAt(application, LibertyElements.element(
+                application.name().endsWith(".jar") ? "ejbApplication" : "application", Map.of()));
     }
 
     /** The old specifications are gone, and their names would override those in the converted archive. */
@@ -50,16 +56,18 @@ final class LibertyApplications {
                 .map(child -> unbind(child, beans)).toList());
     }
 
-    private static ConfigElement pointedAt(ApplicationPlan application, ConfigElement element) {
+    private static ConfigElement pointedAt(ServerObject application, ConfigElement element) {
         Map<String, String> attributes = new LinkedHashMap<>(element.attributes());
-        attributes.put("location", Dialect.text(application.fileName()));
+        attributes.put(LibertyElements.LOCATION, application.property(LibertyElements.LOCATION));
         List<ConfigElement> children = new ArrayList<>(element.children());
-        if (application.contents().needsMqClient()) {
+        String provider = application.property(LibertyElements.CLASS_PROVIDER);
+        if (!provider.isEmpty()) {
             ConfigElement loader = children.stream().filter(child -> child.name().equals("classloader")).findFirst()
                     .orElse(new ConfigElement("classloader", Map.of(), "", List.of()));
             children.remove(loader);
             Map<String, String> settings = new LinkedHashMap<>(loader.attributes());
-            settings.merge("classProviderRef", "backstop", (old, ours) -> old.contains(ours) ? old : old + "," + ours);
+            settings.merge(LibertyElements.CLASS_PROVIDER, provider,
+                    (old, ours) -> old.contains(ours) ? old : old + "," + ours);
             children.add(new ConfigElement("classloader", settings, "", loader.children()));
         }
         return new ConfigElement(element.name(), attributes, "", children);

@@ -1,0 +1,167 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.description.liberty;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.github.backstop.description.server.Change;
+import io.github.backstop.description.server.PrivateFiles;
+import io.github.backstop.description.server.RefusedException;
+import io.github.backstop.description.server.ServerLocation;
+import io.github.backstop.description.server.ServerObject;
+import io.github.backstop.description.server.ServerObject.Kind;
+import io.github.backstop.description.server.Work;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Liberty's files, with a stand-in for its command that logs a start. */
+class LibertyDriverTest {
+    private static final ServerObject PORT = ServerObject.of(Kind.PORT, "lp/orders",
+            Map.of("listenerPort", "LP.ORDERS", "description", "<\"a\" & 'b'>"));
+    private static final ServerObject FACTORY = ServerObject.of(Kind.FACTORY, "jms/backstop",
+            Map.of("type", "ConnectionFactory", "name", "pool", "poolSize", "7", "password", "${env.MQ_PASSWORD}"));
+
+    @TempDir
+    Path home;
+    private Path server;
+
+    @BeforeEach
+    void installLiberty() throws IOException {
+        server = Files.createDirectories(home.resolve("usr/servers/shop"));
+        Path program = Files.writeString(Files.createDirectory(home.resolve("bin")).resolve("server"), """
+                #!/bin/sh
+                [ "$1" = start ] || exit 1
+                mkdir -p logs; cat ../../../start.log >> logs/messages.log
+                """);
+        Files.setPosixFilePermissions(program, PosixFilePermissions.fromString("rwx------"));
+        Files.writeString(home.resolve("start.log"), """
+                [1/9/27] A CWWKZ0001I: Application backstop-no-rar started in 1.2 seconds.
+                [1/9/27] A CWWKZ0001I: Application shop started in 0.4 seconds.
+                [1/9/27] A CWWKF0011I: The shop server is ready to run a smarter planet.
+                """);
+    }
+
+    @Test
+    void eachKindOfObjectIsReadAsItWasWrittenAndCanBeRemoved() throws Exception {
+        Path jar = Files.writeString(home.resolve("any.jar"), "content");
+        List<ServerObject> objects = List.of(PORT, FACTORY, setting("feature mdb-4.0", Map.of()),
+                setting("transaction", Map.of("recoverOnStartup", "true")),
+                setting("JNDI string shop/limit", Map.of("value", "42")),
+                setting("system property shop.mode", Map.of("value", "a=b")),
+                ServerObject.of(Kind.DESTINATION, "jms/a", Map.of("type", "Topic", "baseTopicName", "a")),
+                ServerObject.of(Kind.DESTINATION, "jms/b", Map.of("type", "MQQueue", "baseQueueName", "B")),
+                ServerObject.of(Kind.ACTIVATION, "shop/Bean", Map.of("listenerPortJndi", "lp/orders")),
+                ServerObject.of(Kind.ADAPTER, "backstop", Map.of("location", "${server.config.dir}/backstop.rar",
+                        "profile", "production")).withFiles(List.of(jar)),
+                ServerObject.of(Kind.CONSOLE, "backstop",
+                        Map.of("location", "${server.config.dir}/backstop-no-rar.ear")).withFiles(List.of(jar)),
+                ServerObject.of(Kind.APPLICATION, "shop.ear", Map.of("location", "shop.ear", "classProviderRef",
+                        "backstop")).withFiles(List.of(jar)),
+                ServerObject.of(Kind.DATA_SOURCE, "jdbc/shop", Map.of("poolName", "shop", "class", "a.XA", "xa", "true",
+                        "drivers", "${server.config.dir}/drivers/a.jar", "poolSize", "5", "user", "shop"))
+                        .withFiles(List.of(jar)));
+
+        apply(objects.stream().map(object -> new Change(Optional.empty(), Optional.of(object), true)).toList());
+
+        List<ServerObject> found = driver().read(objects);
+        assertThat(found).usingRecursiveFieldByFieldElementComparatorIgnoringFields("files")
+                .containsExactlyInAnyOrderElementsOf(objects);
+        assertThat(found.stream().flatMap(object -> object.files().stream())).hasSize(4)
+                .allSatisfy(file -> assertThat(file).startsWith(server).hasContent("content"));
+
+        apply(found.stream().map(object -> new Change(Optional.of(object), Optional.empty(), false)).toList());
+        assertThat(driver().read(objects)).isEmpty();
+    }
+
+    @Test
+    void anObjectIsChangedWhereItIsAndKeepsItsIdAndWhatTheFileCannotSay() throws Exception {
+        Path serverXml = Files.writeString(server.resolve("server.xml"), """
+                <!-- ours -->
+                <server>
+                  <jmsConnectionFactory id="backstopFactory" jndiName="jms/backstop" recoveryAuthDataRef="login">
+                    <connectionManager maxIdleTime="5m"/><properties.backstop channel="OLD"/>
+                  </jmsConnectionFactory>
+                  <include location="${server.config.dir}/ports.xml"/>
+                </server>""");
+        Files.writeString(server.resolve("ports.xml"), """
+                <server><adminObject id="p" jndiName="lp/orders"><properties.backstop retryFor="1"/></adminObject>
+                </server>""");
+        PrivateFiles.write(server.resolve("configDropins/overrides/more.xml"),
+                "<server><adminObject id='p'><properties.backstop retryFor='2'/></adminObject></server>");
+        List<ServerObject> before = driver().read(List.of());
+        assertThat(before.get(1).properties()).isEqualTo(Map.of("retryFor", "2"));
+
+        apply(List.of(new Change(Optional.of(before.get(0)), Optional.of(FACTORY), false),
+                new Change(Optional.of(before.get(1)), Optional.of(PORT), false)));
+
+        assertThat(driver().read(List.of())).containsExactly(FACTORY, PORT);
+        assertThat(Files.readString(serverXml)).contains("<!-- ours -->", "id=\"backstopFactory\"",
+                "recoveryAuthDataRef=\"login\"", "maxIdleTime=\"5m\"");
+    }
+
+    @Test
+    void aFileThatOtherServersIncludeIsNotChanged() throws Exception {
+        Files.writeString(server.resolve("server.xml"), "<server><include location='../../../all.xml'/></server>");
+        Files.writeString(home.resolve("all.xml"),
+                "<server><adminObject jndiName='lp/orders'><properties.backstop/></adminObject></server>");
+        Change change = new Change(Optional.of(driver().read(List.of()).get(0)), Optional.of(PORT), false);
+
+        assertThatThrownBy(() -> driver().validate(work(List.of(change), Map.of())))
+                .hasMessageContaining("which other servers may include too");
+    }
+
+    @Test
+    void anOperatorsPasswordIsNotIgnoredBesideAnotherRegistry() throws Exception {
+        Files.writeString(server.resolve("server.xml"), "<server><ldapRegistry/></server>");
+        assertThatThrownBy(() -> driver().validate(work(List.of(), Map.of("OPERATOR_PASSWORD", "secret"))))
+                .hasMessageContaining("a registry of its own");
+    }
+
+    @Test
+    void anApplicationThatDoesNotStartIsARefusal() throws Exception {
+        Files.writeString(home.resolve("start.log"), """
+                E CWWKZ0002E: An exception occurred while starting the application shop-two. It is not ours.
+                E CWWKZ0002E: An exception occurred while starting the application shop. The class is missing.
+                """);
+        ServerObject shop = ServerObject.of(Kind.APPLICATION, "shop.ear", Map.of("location", "shop.ear"))
+                .withFiles(List.of(home.resolve("start.log")));
+
+        assertThatThrownBy(() -> apply(List.of(new Change(Optional.empty(), Optional.of(shop), true))))
+                .hasMessageEndingWith("The class is missing.");
+    }
+
+    @Test
+    void theConsolesAddressComesFromTheConfiguration() throws Exception {
+        assertThat(driver().console()).hasToString("http://localhost:9080/backstop/");
+        Files.writeString(server.resolve("server.env"), "WEB=9444\n");
+        Files.writeString(server.resolve("server.xml"),
+                "<server><httpEndpoint id='defaultHttpEndpoint' httpPort='-1' httpsPort='${env.WEB}'/></server>");
+        assertThat(driver().console()).hasToString("https://localhost:9444/backstop/");
+    }
+
+    private static ServerObject setting(String name, Map<String, String> properties) {
+        return ServerObject.of(Kind.SETTING, name, properties);
+    }
+
+    private void apply(List<Change> changes) throws Exception {
+        driver().apply(work(changes, Map.of()));
+    }
+
+    private static Work work(List<Change> changes, Map<String, String> variables) {
+        return new Work(changes, changes.stream().flatMap(change -> change.after().stream()).toList(), variables,
+                variables.keySet(), true);
+    }
+
+    private LibertyDriver driver() throws IOException, RefusedException {
+        return new LibertyDriver(new ServerLocation(Optional.of(server), List.of(),
+                Map.of("PATH", System.getenv("PATH")), line -> { }));
+    }
+}
