@@ -140,7 +140,8 @@ public final class LibertyObjects {
                 dataSource.name(), LibertyElements.CLASS, dataSource.className(), LibertyElements.XA,
                 String.valueOf(dataSource.xa()), LibertyElements.DRIVERS,
                 jars.stream().map(jar -> SERVER + jar).collect(Collectors.joining(", ")), LibertyElements.POOL_SIZE,
-                String.valueOf(dataSource.maximum()), LibertyElements.ISOLATION, dataSource.isolation())
+                dataSource.maximum() == 0 ? "" : String.valueOf(dataSource.maximum()), LibertyElements.ISOLATION,
+                dataSource.isolation())
                 .withFiles(jars.stream().map(Path::of).toList());
     }
 
