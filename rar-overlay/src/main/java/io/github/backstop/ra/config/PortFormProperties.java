@@ -17,19 +17,17 @@ final class PortFormProperties {
     static final PropertyTable BINDING = AdapterProperties.PORT_BINDING
             .and(PropertyTable.of(AdapterProperties.QUEUE_NAME));
 
-    /** Up to 0.7.0 these had no rows, so {@code otherProperties} may still have them, and wins. */
-    private static final PropertyTable ALSO_IN_OTHERS = PropertyTable.of(PortProperties.RETRY_FOR,
-            PortProperties.POISON_EXCEPTIONS, PortProperties.OUTAGE_EXCEPTIONS);
-
     static final PropertyTable TABLE = AdapterProperties.PORT_BINDING.and(PropertyTable.of(PORT_QUEUE_NAME,
             PortProperties.DESCRIPTION, PortProperties.INITIAL_STATE, PortProperties.MAXIMUM_SESSIONS,
             PortProperties.MAXIMUM_RETRIES, PortProperties.MAXIMUM_MESSAGES, PortProperties.PROFILE,
-            PortProperties.KEEP_ORDER)).and(ALSO_IN_OTHERS).and(PropertyTable.of(OTHER_PROPERTIES));
+            PortProperties.KEEP_ORDER, PortProperties.RETRY_FOR, PortProperties.POISON_EXCEPTIONS,
+            PortProperties.OUTAGE_EXCEPTIONS, OTHER_PROPERTIES));
 
     private PortFormProperties() { }
 
     /**
-     * Returns the values of either kind of port object that are read at each start.
+     * Returns the values of either kind of port object that are read at each start. Any of them may be in
+     * {@code otherProperties}, and wins there, so a stored form still opens after a property has got a row.
      *
      * @throws InvalidPropertyException if {@code otherProperties} cannot be read, or has a name that it may not have
      */
@@ -49,7 +47,7 @@ final class PortFormProperties {
         if (!name.matches("[\\w.-]+")) { // it holds a value, because a separator is wrong
             throw new InvalidPropertyException(OTHER_PROPERTIES.name(), "...", PropertyPairs.ALLOWED.text());
         }
-        if (TABLE.find(name).isPresent() && ALSO_IN_OTHERS.find(name).isEmpty()) {
+        if (BINDING.find(name).isPresent()) {
             throw refused(name, "set " + name + " as a property of its own");
         }
         if (PortProperties.TABLE.find(name).isEmpty()) {

@@ -95,7 +95,7 @@ class PortFormTest {
 
     @ParameterizedTest
     @CsvSource({"RetryFor, retryFor, 7200, 60", "PoisonExceptions, poisonExceptions, state:23505, code:-803",
-        "OutageExceptions, outageExceptions, state:57011, code:-904"})
+        "OutageExceptions, outageExceptions, state:57011, code:-904", "MaximumSessions, maximumSessions, 2, 3"})
     void whatTheGuideNamesHasARowWhichOtherPropertiesOverrides(String setter, String name, String row, String other)
             throws Exception {
         form.setProfile("production");
@@ -153,7 +153,7 @@ class PortFormTest {
             retryFr=60                    | did you mean retryFor?
             retryFor=soon                 | retryFor=soon is invalid; expected 0 to 2592000 seconds
             retryFor                      | name=value pairs
-            maximumRetries=3              | set maximumRetries as a property of its own
+            listenerPort=OTHER            | set listenerPort as a property of its own
             queueName=OTHER               | set queueName as a property of its own
             password=sesame               | password is no property of a listener port
             """)
