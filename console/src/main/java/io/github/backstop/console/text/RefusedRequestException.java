@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.console.text;
 
-/** A request cannot be done as it stands. The API answers with 409. */
-public class RefusedRequestException extends IllegalStateException implements Wording.Refusal {
+import io.github.backstop.fleet.ports.PortRefusedException;
+
+/** A refusal that names parameters or options, and so has a wording for each audience. The API answers with 409. */
+public class RefusedRequestException extends PortRefusedException implements Wording.Refusal {
 
     private static final long serialVersionUID = 1L;
 

@@ -45,10 +45,10 @@ public record Wording(String program, String command, String page) implements Se
 
     /** Returns any exception's message, in the audience's terms if it has them. */
     public static String message(RuntimeException failure, Audience audience, boolean operator) {
-        if (failure instanceof Quoting quoting) {
-            return quoting.sentence().shownTo(operator);
+        if (failure instanceof Refusal refusal) {
+            return refusal.wording().to(audience);
         }
-        return failure instanceof Refusal refusal ? refusal.wording().to(audience) : failure.getMessage();
+        return failure instanceof Quoting quoting ? quoting.sentence().shownTo(operator) : failure.getMessage();
     }
 
     public String to(Audience audience) {

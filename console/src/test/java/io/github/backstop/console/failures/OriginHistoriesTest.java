@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.ibm.mq.MQException;
 import com.ibm.mq.MQMessage;
-import io.github.backstop.console.text.RefusedRequestException;
 import io.github.backstop.fleet.ports.PortRefusedException;
 import io.github.backstop.fleet.queues.Action;
 import io.github.backstop.fleet.queues.PortDirectory;
@@ -247,7 +246,7 @@ class OriginHistoriesTest extends Incident {
                             .handleMessage("resend", "BACKOUT", row.id(), "olga");
                 }
                 break;
-            } catch (PortRefusedException | RefusedRequestException refusal) {
+            } catch (PortRefusedException refusal) {
                 assertThat(refusal.getMessage()).containsAnyOf("origin", "it came from", "it was sent to");
             }
         }

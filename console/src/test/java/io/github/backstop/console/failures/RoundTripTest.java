@@ -14,7 +14,6 @@ import io.github.backstop.console.failures.RoundTrip.Place;
 import io.github.backstop.console.failures.RoundTrip.Reading;
 import io.github.backstop.console.failures.RoundTrip.Route;
 import io.github.backstop.console.failures.RoundTrip.Source;
-import io.github.backstop.console.text.RefusedRequestException;
 import io.github.backstop.fleet.ports.PortRefusedException;
 import io.github.backstop.fleet.queues.Action;
 import io.github.backstop.port.management.ListenerPortMXBean;
@@ -221,7 +220,7 @@ class RoundTripTest extends Incident {
             long before = moved();
             try {
                 resendUnaided(cell, row, other);
-            } catch (PortRefusedException | RefusedRequestException refusal) {
+            } catch (PortRefusedException refusal) {
                 assertThat(row.port()).as(refusal.getMessage()).isEmpty();
                 assertThat(refusal).hasMessageContaining("origin");
                 assertThat(moved()).isEqualTo(before);
@@ -239,7 +238,7 @@ class RoundTripTest extends Incident {
         String place = row.deadLetter() ? "DEAD_LETTER" : "BACKOUT";
         try {
             jobs.resendOfPort(other.port(), place, row.id(), OPERATOR);
-        } catch (PortRefusedException | RefusedRequestException notItsOwn) {
+        } catch (PortRefusedException notItsOwn) {
             jobs.resendOfPort("LP.RATES", place, row.id(), OPERATOR);
         }
     }

@@ -17,7 +17,6 @@ import io.github.backstop.console.failures.Selection;
 import io.github.backstop.console.failures.actions.JobLedger.Request;
 import io.github.backstop.console.failures.actions.SimulatedQueueManager.Message;
 import io.github.backstop.console.text.InvalidRequestException;
-import io.github.backstop.console.text.RefusedRequestException;
 import io.github.backstop.fleet.journal.JournalUnavailableException;
 import io.github.backstop.fleet.journal.SimulatedDatabase;
 import io.github.backstop.fleet.ports.PortRefusedException;
@@ -195,7 +194,7 @@ final class JobSimulation {
             try {
                 call.accept(jobs);
             } catch (PortRefusedException | JournalUnavailableException | NoSuchElementException
-                    | InvalidRequestException | RefusedRequestException refusal) {
+                    | InvalidRequestException refusal) {
                 ledger.note(request.operator + " is told: " + refusal.getMessage().replaceAll("[-\\w]{36}", "ID"));
             }
         });
