@@ -71,6 +71,21 @@ class ComparedServersTest {
     }
 
     @Test
+    void aConsoleDoesNotWorkOnThePortsOfAnotherServerUntilThatIsUpgraded() throws Exception {
+        FakePort port = FakePort.full(PORT).in(two.jmx);
+        String skip = "POST /ports/" + PORT + "/messages/ID:4711/skip";
+        startAdapter(two, "0.14.0 (commit 704c80b1f)", "10.0.0.0");
+        await().until(() -> one.fleet.portsElsewhere().contains(PORT) && check().contains("0.14.0"));
+
+        assertThat(one.send(skip)).startsWith("409").contains("server two", "adapter 0.14.0", "finish the upgrade");
+        assertThat(port.asked).isEmpty();
+
+        two.jmx.unregisterMBean(new ObjectName("io.github.backstop:type=Release,id=10.0.0.0"));
+        startAdapter(two, ConsoleVersion.text(), "10.0.0.0");
+        await().untilAsserted(() -> assertThat(one.send(skip)).startsWith("200"));
+    }
+
+    @Test
     void aSharedNodeIdIsAnErrorAndDifferentFailureSettingsAreANote() throws Exception {
         register(one, CHECK, CheckMXBean.class, Map.of("AdapterId", "1", "checkPort", new String[0][],
                 "checkServer", new ServerReport(Optional.of(new NodeId("shop", Remedy.of("fix one"))), List.of())

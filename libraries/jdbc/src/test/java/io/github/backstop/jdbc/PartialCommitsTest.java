@@ -11,16 +11,11 @@ import static javax.transaction.xa.XAException.XA_HEURRB;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.github.backstop.platform.recovery.DataSourceChannel;
 import io.github.backstop.platform.recovery.DataSources;
 import io.github.backstop.platform.recovery.PartialCommits;
 import io.github.backstop.testing.database.Branch;
-import java.lang.management.ManagementFactory;
 import java.sql.SQLException;
 import java.util.List;
-import javax.management.MBeanServer;
-import javax.management.ObjectName;
-import javax.management.StandardMBean;
 import javax.transaction.xa.XAException;
 import javax.transaction.xa.XAResource;
 import javax.transaction.xa.Xid;
@@ -93,22 +88,6 @@ class PartialCommitsTest extends WrapperFixture {
         assertThat(isTakenOver(newId())).isFalse();
         assertThat(counted()).isEmpty();
         assertThat(log.lines()).anyMatch(line -> line.endsWith(branch.id() + " is complete"));
-    }
-
-    @Test
-    void aJarThatLacksTheOperationDoesNotHideTheAnswerOfAnother() throws Exception {
-        Branch branch = interruptCommit(XAER_RMFAIL);
-        database.code = null;
-        awaitCompleter();
-        MBeanServer jmx = ManagementFactory.getPlatformMBeanServer();
-        ObjectName older = new ObjectName(DataSourceChannel.NAME + ",id=older");
-        jmx.registerMBean(new StandardMBean((Runnable) () -> { }, Runnable.class), older);
-        try {
-            assertThat(isTakenOver(branch.id())).isTrue();
-            assertThat(isTakenOver(newId())).isFalse();
-        } finally {
-            jmx.unregisterMBean(older);
-        }
     }
 
     private List<String> counted() {

@@ -10,11 +10,13 @@ import static javax.transaction.xa.XAResource.TMNOFLAGS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
+import io.github.backstop.formats.internal.BuildVersion;
 import io.github.backstop.jdbc.internal.BranchId;
 import io.github.backstop.platform.recovery.DataSources;
 import io.github.backstop.platform.recovery.DataSources.Note;
 import io.github.backstop.platform.recovery.DatabaseFault;
 import io.github.backstop.testing.database.Branch;
+import java.lang.management.ManagementFactory;
 import java.sql.SQLException;
 import java.util.concurrent.CompletableFuture;
 import javax.sql.ConnectionEvent;
@@ -37,6 +39,13 @@ class PortChannelTest extends WrapperFixture {
     void create() {
         ScriptedDriver.BY_DATABASE.put(name, database);
         source = sourceFor(name);
+    }
+
+    @Test
+    void theJarNamesItsRelease() throws SQLException {
+        source.getXAConnection().close();
+
+        assertThat(DataSources.releases(ManagementFactory.getPlatformMBeanServer())).contains(BuildVersion.text());
     }
 
     @Test

@@ -19,18 +19,15 @@ public record PayaraXaPools(List<String> foreign, List<String> databases) {
     private static final String OWN_FACTORIES = "io.github.backstop.ra.outbound.";
     private static final String BUILT_IN_FACTORY = "jms/__defaultConnectionFactory";
     private static final String BUILT_IN_POOL = BUILT_IN_FACTORY + "-Connection-Pool";
-    /** Where the build puts it in each data source's jar, relative to that data source. */
-    private static final String GUARD = "internal/port/internal/recovery/NodeIdGuard.class";
 
     public static PayaraXaPools read() throws ReflectiveOperationException {
         List<Object> all = new ArrayList<>(PayaraSetup.resources());
         PayaraSetup.resourcesOfApplications().forEach(all::addAll);
-        return of(all, PayaraSetup.service("com.sun.appserv.connectors.internal.api.ConnectorRuntime"),
-                PayaraXaPools.class.getClassLoader());
+        return of(all, PayaraSetup.service("com.sun.appserv.connectors.internal.api.ConnectorRuntime"));
     }
 
     /** @param all the resources of the domain, and of each application and module */
-    static PayaraXaPools of(List<?> all, Object connectors, ClassLoader libraries) throws ReflectiveOperationException {
+    static PayaraXaPools of(List<?> all, Object connectors) throws ReflectiveOperationException {
         // Every Payara has a default data source, so finding none means that the types were renamed.
         if (ofKind(all, "JdbcConnectionPool").findAny().isEmpty()) {
             throw new ClassNotFoundException("JdbcConnectionPool");
@@ -38,7 +35,7 @@ public record PayaraXaPools(List<String> foreign, List<String> databases) {
         List<String> foreign = new ArrayList<>();
         List<String> databases = new ArrayList<>();
         for (JdbcPool pool : PayaraPools.read(all)) {
-            if (pool.savesDecisions() && !hasJarWithoutGuard(pool, libraries)) {
+            if (pool.savesDecisions()) {
                 databases.add(pool.database().exactName());
             } else if (pool.enlistment() == Enlistment.XA) {
                 foreign.add(pool.name());
@@ -51,13 +48,6 @@ public record PayaraXaPools(List<String> foreign, List<String> databases) {
             }
         }
         return new PayaraXaPools(foreign, databases);
-    }
-
-    /** A jar older than 0.11.0 can stay beside a newer adapter, and never waits for the old node id. */
-    private static boolean hasJarWithoutGuard(JdbcPool pool, ClassLoader libraries) {
-        String path = pool.className().replace('.', '/');
-        return libraries.getResource(path + ".class") != null
-                && libraries.getResource(path.substring(0, path.lastIndexOf('/') + 1) + GUARD) == null;
     }
 
     /** A user can point the default factory at another pool. */

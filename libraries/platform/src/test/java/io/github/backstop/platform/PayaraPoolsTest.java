@@ -6,18 +6,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 
 import io.github.backstop.platform.JdbcPool.Enlistment;
-import java.io.IOException;
 import java.lang.reflect.Proxy;
-import java.net.URL;
-import java.net.URLClassLoader;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -26,7 +20,6 @@ class PayaraPoolsTest {
     private static final Map<String, String> NEEDED = Map.of("URL", "jdbc:db2://db/shop", "serverName", "db",
             "PortNumber", "5", "databaseName", "shop", "User", "clerk", "userName", "other", "socketTimeout", "60",
             "stateDirectory", "/var/shop", "uniqueName", "shop", "xaProperties", "instanceName=a");
-    private static final ClassLoader NO_JARS = ClassLoader.getPlatformClassLoader();
 
     private final List<String> read = new ArrayList<>();
 
@@ -101,32 +94,10 @@ class PayaraPoolsTest {
         PayaraXaPools pools = PayaraXaPools.of(List.of(
                 bean(JdbcResource.class, Map.of("PoolName", "shop", "JndiName", jndiName)),
                 bean(JdbcConnectionPool.class, Map.of("Name", "shop", "DatasourceClassname", className,
-                        "ResType", "javax.sql." + type, "Property", properties))), new Object(), NO_JARS);
+                        "ResType", "javax.sql." + type, "Property", properties))), new Object());
 
         assertThat(pools.foreign()).hasSize(foreign);
         assertThat(pools.databases()).hasSize(own);
-    }
-
-    /** The jars are replaced one by one. PayaraNodeIdIT shows that a built jar has its guard at this path. */
-    @ParameterizedTest
-    @CsvSource({JdbcPool.WRAPPER + ", jdbc, 0", JdbcPool.WRAPPER + ", postgresql, 1",
-        JdbcPool.BACKSTOP_POSTGRESQL + ", postgresql, 0", JdbcPool.BACKSTOP_POSTGRESQL + ", jdbc, 1"})
-    void aPoolWhoseJarHasNoNodeIdGuardIsForeign(String className, String newJar, int foreign, @TempDir Path classes)
-            throws IOException, ReflectiveOperationException {
-        for (String name : List.of("jdbc/CompletingXADataSource", "postgresql/BackstopXADataSource",
-                newJar + "/internal/port/internal/recovery/NodeIdGuard")) {
-            Path file = classes.resolve("io/github/backstop/" + name + ".class");
-            Files.createDirectories(file.getParent());
-            Files.createFile(file);
-        }
-        List<Bean> resources = List.of(bean(JdbcResource.class, Map.of("PoolName", "shop", "JndiName", "jdbc/shop")),
-                bean(JdbcConnectionPool.class, Map.of("Name", "shop", "DatasourceClassname", className,
-                        "ResType", "javax.sql.XADataSource",
-                        "Property", List.of(bean(Bean.class, Map.of("Name", "uniqueName", "Value", "shop"))))));
-
-        try (URLClassLoader libraries = new URLClassLoader(new URL[] {classes.toUri().toURL()}, NO_JARS)) {
-            assertThat(PayaraXaPools.of(resources, new Object(), libraries).foreign()).hasSize(foreign);
-        }
     }
 
     @ParameterizedTest
@@ -145,7 +116,7 @@ class PayaraPoolsTest {
         PayaraXaPools pools = PayaraXaPools.of(List.of(bean(JdbcConnectionPool.class, Map.of("Name", "H2Pool")),
                 bean(ConnectorResource.class, Map.of("PoolName", name, "JndiName", jndiName)),
                 bean(ConnectorConnectionPool.class, Map.of("Name", name, "TransactionSupport", ofPool))),
-                bean(Bean.class, Map.of("ConnectorDescriptor", descriptor)), NO_JARS);
+                bean(Bean.class, Map.of("ConnectorDescriptor", descriptor)));
 
         assertThat(pools.foreign()).hasSize(foreign);
     }
@@ -163,7 +134,7 @@ class PayaraPoolsTest {
 
     @Test
     void poolsOfUnknownTypesAreNotTakenForNone() {
-        assertThatThrownBy(() -> PayaraXaPools.of(List.of(bean(Bean.class, Map.of())), new Object(), NO_JARS))
+        assertThatThrownBy(() -> PayaraXaPools.of(List.of(bean(Bean.class, Map.of())), new Object()))
                 .hasMessage("JdbcConnectionPool");
     }
 

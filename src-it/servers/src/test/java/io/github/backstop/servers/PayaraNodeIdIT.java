@@ -6,11 +6,8 @@ import static org.awaitility.Awaitility.await;
 
 import io.github.backstop.servers.ProductionPayara.Kind;
 import java.io.IOException;
-import java.nio.file.FileSystem;
-import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
@@ -92,21 +89,6 @@ class PayaraNodeIdIT extends PayaraRecoveryContract {
             Files.delete(nodeIdFile());
             traffic.assertExactLedger();
             awaitLastWord(chat, "recovery_waiting", "resolved: ", "prepared branches may remain");
-        }
-    }
-
-    /** The kill is an idle one, because a branch at the queue manager would make the adapter wait anyway. */
-    @Test
-    void aDataSourceJarWithoutTheGuardAlwaysNeedsTheOldName() throws Exception {
-        String jar = "deploy/backstop-postgresql.jar";
-        try (Chat chat = new Chat();
-                FileSystem release = FileSystems.newFileSystem(LastRelease.zipOf("0.10.0", "0d389039"))) {
-            Files.copy(release.getPath("backstop-0.10.0", jar), shop.file(jar), StandardCopyOption.REPLACE_EXISTING);
-            installMicroAs("old-host", chat);
-            traffic.killWhenIdle(server);
-
-            assertThat(startAs("new-host").awaitOutput(NAME_AWAITED).output()).contains("of pool shop or audit");
-            recoverUnderTheOldName();
         }
     }
 

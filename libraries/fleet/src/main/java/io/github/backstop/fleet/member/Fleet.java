@@ -48,6 +48,8 @@ public final class Fleet implements OtherPorts, AutoCloseable {
     private final RecentPorts recent;
     private final SharedDatabase database;
     private final Optional<FleetMember> member;
+    private final ReleaseGuard guard;
+    private final MBeanServer guarded;
     private final MBeanServer mbeans;
     private final KnownPorts known;
     private final Flow flow;
@@ -70,7 +72,10 @@ public final class Fleet implements OtherPorts, AutoCloseable {
         flow = new Flow(ports);
         member = database.isShared() ? Optional.of(new FleetMember(id, recent, database, jmx, flow, console))
                 : Optional.empty();
-        mbeans = member.map(self -> RelayedMBeans.of(id, jmx, database, self, Optional.empty())).orElse(jmx);
+        guard = new ReleaseGuard(console);
+        guarded = guard.around(jmx, database.serverName());
+        mbeans = member.map(self -> RelayedMBeans.of(id, guarded, database, self, guard, Optional.empty()))
+                .orElse(guarded);
         member.ifPresent(FleetMember::start);
     }
 
@@ -89,8 +94,8 @@ public final class Fleet implements OtherPorts, AutoCloseable {
 
     /** Returns the way to the ports of this one server. */
     public Ports portsOn(FleetServer server) {
-        return isSelf(server) ? ports
-                : new Ports(RelayedMBeans.of(id, mbeans, database, member.orElseThrow(), Optional.of(server)));
+        return new Ports(isSelf(server) ? guarded
+                : RelayedMBeans.of(id, mbeans, database, member.orElseThrow(), guard, Optional.of(server)));
     }
 
     public PortSurvey survey() {

@@ -10,13 +10,11 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import javax.management.AttributeNotFoundException;
 import javax.management.InstanceNotFoundException;
 import javax.management.JMException;
 import javax.management.MBeanServer;
 import javax.management.MalformedObjectNameException;
 import javax.management.ObjectName;
-import javax.management.ReflectionException;
 import javax.management.RuntimeMBeanException;
 
 /**
@@ -38,7 +36,7 @@ record MBeanCall(String method, ObjectName name, List<Object> arguments) {
 
     private static final String UNKNOWN = "this cannot be asked of another server";
 
-    private enum Ending { RETURNED, INVALID, REFUSED, NO_MBEAN, NO_OPERATION }
+    private enum Ending { RETURNED, INVALID, REFUSED, NO_MBEAN }
 
     /** Returns empty for what no other server can answer. */
     static Optional<MBeanCall> of(String method, Object[] arguments) {
@@ -53,6 +51,11 @@ record MBeanCall(String method, ObjectName name, List<Object> arguments) {
 
     String port() {
         return ObjectName.unquote(name.getKeyProperty("name"));
+    }
+
+    /** The timer only has a port apply its own rules, which must go on. */
+    boolean needsSameRelease() {
+        return method.equals("invoke") && !arguments.get(0).equals("handleScheduled");
     }
 
     boolean needsInputQueue() {
@@ -85,8 +88,6 @@ record MBeanCall(String method, ObjectName name, List<Object> arguments) {
                     .orElseThrow(() -> new PortRefusedException(UNKNOWN)).on(jmx));
         } catch (InstanceNotFoundException e) {
             return reply(Ending.NO_MBEAN, e.getMessage());
-        } catch (ReflectionException | AttributeNotFoundException e) {
-            return reply(Ending.NO_OPERATION, e.getMessage());
         } catch (JMException | RuntimeException e) {
             Throwable cause = Objects.requireNonNullElse(e.getCause(), e);
             return cause instanceof IllegalArgumentException
@@ -125,7 +126,6 @@ record MBeanCall(String method, ObjectName name, List<Object> arguments) {
             case REFUSED -> throw new RuntimeMBeanException(
                     Quoting.forJmx(Sentence.quoting((String) reply[1], (String) reply[2])));
             case NO_MBEAN -> throw new InstanceNotFoundException((String) reply[1]);
-            case NO_OPERATION -> throw new ReflectionException(new NoSuchMethodException((String) reply[1]));
         };
     }
 }

@@ -24,23 +24,25 @@ final class RelayedMBeans implements InvocationHandler {
     private final MBeanServer jmx;
     private final SharedDatabase database;
     private final FleetMember member;
+    private final ReleaseGuard guard;
     /** The only server to ask, whether or not this one has the port. */
     private final Optional<FleetServer> chosen;
     /** The server that last answered for each port. It holds the sessions. */
     private final Map<String, String> callees = new ConcurrentHashMap<>();
 
     private RelayedMBeans(String self, MBeanServer jmx, SharedDatabase database, FleetMember member,
-            Optional<FleetServer> chosen) {
+            ReleaseGuard guard, Optional<FleetServer> chosen) {
         this.self = self;
         this.jmx = jmx;
         this.database = database;
         this.member = member;
+        this.guard = guard;
         this.chosen = chosen;
     }
 
     static MBeanServer of(String self, MBeanServer jmx, SharedDatabase database, FleetMember member,
-            Optional<FleetServer> chosen) {
-        return PortBean.serverOf(new RelayedMBeans(self, jmx, database, member, chosen));
+            ReleaseGuard guard, Optional<FleetServer> chosen) {
+        return PortBean.serverOf(new RelayedMBeans(self, jmx, database, member, guard, chosen));
     }
 
     @Override
@@ -104,6 +106,10 @@ final class RelayedMBeans implements InvocationHandler {
     }
 
     private Object[] relay(MBeanCall call, CallRows.Callee callee) {
+        if (call.needsSameRelease()) {
+            member.servers().stream().filter(server -> server.id().equals(callee.id()))
+                    .forEach(server -> guard.requireSame(server.name(), server.releases()));
+        }
         return new CallRelay(database, member.envelopes()).send(call.request(), callee,
                 "server " + callee.name() + ", which has the port " + call.port() + ", did not answer");
     }

@@ -3,12 +3,15 @@ package io.github.backstop.fleet.member;
 
 import io.github.backstop.fleet.ports.PortBean;
 import io.github.backstop.fleet.ports.PortRefusedException;
+import io.github.backstop.platform.recovery.DataSources;
 import io.github.backstop.port.management.ReleaseMXBean;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.management.MBeanServer;
 import javax.management.ObjectName;
@@ -16,7 +19,8 @@ import javax.management.ObjectName;
 /**
  * What a server runs. Different adapters on one server are separated by commas.
  *
- * @param client the version of IBM's client
+ * @param adapter is followed by each data source's jar that is of another release
+ * @param client  the version of IBM's client
  */
 public record Releases(String adapter, String console, String client) {
 
@@ -26,6 +30,7 @@ public record Releases(String adapter, String console, String client) {
     public static final Comparator<String> ORDER =
             Comparator.comparing(Releases::numbers, Arrays::compare).thenComparing(Comparator.naturalOrder());
     private static final Pattern NUMBER = Pattern.compile("\\d{1,9}");
+    private static final Pattern RELEASE = Pattern.compile("\\d+\\.\\d+\\.\\d+");
     private static final String SEPARATOR = ", ";
     private static final ObjectName ADAPTERS = PortBean.objectName("io.github.backstop:type=Release,*");
 
@@ -46,7 +51,19 @@ public record Releases(String adapter, String console, String client) {
         } catch (PortRefusedException undeployedMeanwhile) {
             return new Releases(UNKNOWN, console, UNKNOWN);
         }
-        return new Releases(joined(adapters), console, joined(clients));
+        Releases server = new Releases(joined(adapters), console, joined(clients));
+        Stream<String> jars = DataSources.releases(jmx)
+                .filter(jar -> server.ofBackstop().anyMatch(part -> differ(part, jar))).sorted(ORDER)
+                .map(jar -> "data source " + jar);
+        return new Releases(Stream.concat(Stream.of(server.adapter), jars).collect(Collectors.joining(SEPARATOR)),
+                console, server.client);
+    }
+
+    /** Builds of one release may have different commits. A text without a release differs from none. */
+    static boolean differ(String one, String other) {
+        Matcher first = RELEASE.matcher(one);
+        Matcher second = RELEASE.matcher(other);
+        return first.find() && second.find() && !first.group().equals(second.group());
     }
 
     private static int[] numbers(String version) {

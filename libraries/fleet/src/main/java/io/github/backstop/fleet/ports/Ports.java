@@ -165,8 +165,12 @@ public final class Ports {
     }
 
     private Instant failingSince(PortView view) {
-        return failure(view.name(), view.lastFailedMessageId()).flatMap(known -> known.getTimes().stream().findFirst())
-                .map(Instant::parse).orElse(null);
+        try {
+            return failure(view.name(), view.lastFailedMessageId())
+                    .flatMap(known -> known.getTimes().stream().findFirst()).map(Instant::parse).orElse(null);
+        } catch (PortRefusedException refused) {
+            return null; // health and metrics must still show the stopped port
+        }
     }
 
     private <T> List<T> read(Set<String> names, Function<PortAttributes, T> reading, Function<T, PortView> view) {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.jdbc.internal;
 
+import io.github.backstop.formats.internal.BuildVersion;
 import io.github.backstop.platform.recovery.DataSourceChannel;
 import java.lang.management.ManagementFactory;
 import java.util.Base64;
@@ -18,7 +19,8 @@ final class PortChannel implements DataSourceChannel {
         try {
             ManagementFactory.getPlatformMBeanServer().registerMBean(
                     new StandardMBean(new PortChannel(), DataSourceChannel.class),
-                    new ObjectName(NAME + ",id=" + UUID.randomUUID()));
+                    new ObjectName(NAME + ",id=" + UUID.randomUUID() + ",release="
+                            + ObjectName.quote(BuildVersion.text())));
         } catch (JMException | RuntimeException | LinkageError e) {
             LogMessage.NO_CHANNEL.log(e);
         }

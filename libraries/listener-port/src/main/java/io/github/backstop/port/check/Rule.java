@@ -170,7 +170,7 @@ public enum Rule {
     SETTINGS_DIFFER(Severity.NOTE, "A port's settings differ between servers",
             "With `--fleet`: a port's settings for failing messages, such as `retryFor`, differ between servers."),
     MIXED_RELEASES(Severity.NOTE, "The releases differ",
-            "The adapters and consoles are not all of one release, or IBM's clients differ."),
+            "The adapters, consoles and data source jars are not all of one release, or IBM's clients differ."),
     CERTIFICATE_EXPIRING(Severity.NOTE, "A client certificate expires soon",
             "The port's client certificate expires within 30 days."),
     LOOPBACK_WITHOUT_TLS(Severity.NOTE, "A connection on this host has no TLS",

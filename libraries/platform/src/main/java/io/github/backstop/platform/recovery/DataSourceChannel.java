@@ -9,7 +9,7 @@ import java.util.Map;
  * Each operation concerns only the calling thread, so a remote client can neither read nor change anything.
  */
 public interface DataSourceChannel {
-    /** Each loaded jar adds an id. */
+    /** Each loaded jar adds the keys {@code id} and {@code release}. */
     String NAME = "io.github.backstop.internal:type=DataSourceChannel";
 
     /**
@@ -23,7 +23,7 @@ public interface DataSourceChannel {
 
     /**
      * Returns whether a data source has taken over this thread's commit of that transaction. It then finishes the
-     * commit, or reports that it cannot. Jars up to 0.10.0 lack this operation.
+     * commit, or reports that it cannot.
      */
     boolean hasTakenOverCommit(int formatId, byte[] globalTransactionId);
 }

@@ -9,13 +9,15 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import javax.management.JMX;
 import javax.management.MBeanServer;
 import javax.management.MalformedObjectNameException;
 import javax.management.ObjectName;
 
-/** The ports' end of each {@link DataSourceChannel} in this JVM. Call it only after a failure. It never throws. */
+/** The ports' end of each {@link DataSourceChannel} in this JVM. It never throws. */
 public final class DataSources {
     private static final LogMessage NO_ANSWER = new LogMessage(System.getLogger("io.github.backstop.port"), "BSTP6302W",
             "the data sources could not be asked about a failed transaction: %s");
@@ -24,6 +26,12 @@ public final class DataSources {
     public record Note(DatabaseFault fault, Throwable failure) { }
 
     private DataSources() { }
+
+    /** Returns the releases of the jars that are loaded. */
+    public static Stream<String> releases(MBeanServer server) {
+        return channels(server).stream().map(name -> name.getKeyProperty("release"))
+                .map(release -> release == null ? "0.14.0 or earlier" : ObjectName.unquote(release)).distinct();
+    }
 
     /** Returns the failure on this thread that best explains a rollback of the work that began then. */
     public static Optional<Note> failureSince(long nanoTime) {
@@ -54,14 +62,21 @@ public final class DataSources {
     private static void forEach(Consumer<DataSourceChannel> call) {
         try {
             MBeanServer server = ManagementFactory.getPlatformMBeanServer();
-            server.queryNames(new ObjectName(DataSourceChannel.NAME + ",*"), null)
-                    .forEach(name -> ask(JMX.newMBeanProxy(server, name, DataSourceChannel.class), call));
-        } catch (MalformedObjectNameException | RuntimeException | LinkageError e) {
+            channels(server).forEach(name -> ask(JMX.newMBeanProxy(server, name, DataSourceChannel.class), call));
+        } catch (RuntimeException | LinkageError e) {
             NO_ANSWER.log(e);
         }
     }
 
-    /** An older jar, or that of an undeployed application, must not keep the others from answering. */
+    private static Set<ObjectName> channels(MBeanServer server) {
+        try {
+            return server.queryNames(new ObjectName(DataSourceChannel.NAME + ",*"), null);
+        } catch (MalformedObjectNameException impossible) {
+            throw new IllegalStateException(impossible);
+        }
+    }
+
+    /** The jar of an undeployed application must not keep the others from answering. */
     private static void ask(DataSourceChannel channel, Consumer<DataSourceChannel> call) {
         try {
             call.accept(channel);
