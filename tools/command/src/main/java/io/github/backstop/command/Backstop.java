@@ -9,6 +9,7 @@ import io.github.backstop.command.client.InstallClientCommand;
 import io.github.backstop.command.doctor.DoctorCommand;
 import io.github.backstop.dlq.ClientLocale;
 import io.github.backstop.dlq.DlqCommand;
+import io.github.backstop.description.render.RenderCommand;
 import io.github.backstop.migration.MigrateCommand;
 import io.github.backstop.qmgr.QueueManagerCommand;
 import io.github.backstop.ra.builder.OverlayCommand;
@@ -50,7 +51,8 @@ public final class Backstop {
                 .add(HAS_CLIENT ? new PutCommand() : MissingClientCommand.named("put")).add(new ExplainCommand())
                 .add(HAS_CLIENT ? new DoctorCommand() : MissingClientCommand.named("doctor"))
                 .add(HAS_CLIENT ? new DlqCommand() : MissingClientCommand.named("dlq"))
-                .add(new MigrateCommand()).add(new OverlayCommand()).add(new InstallClientCommand())
+                .add(new MigrateCommand()).add(new RenderCommand())
+                .add(new OverlayCommand()).add(new InstallClientCommand())
                 .add(new TryMasksCommand())
                 .add(new QueueManagerCommand()).add(new CompletionCommand()).execute(out, err, arguments);
     }

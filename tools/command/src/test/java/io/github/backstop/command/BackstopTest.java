@@ -13,7 +13,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class BackstopTest {
 
     @ParameterizedTest
-    @ValueSource(strings = {"ports", "put", "explain", "doctor", "dlq", "migrate", "overlay", "qmgr", "completion",
+    @ValueSource(strings = {"ports", "put", "explain", "doctor", "dlq", "migrate", "render", "overlay", "qmgr",
+        "completion",
         "install-client"})
     @Tag("slow")
     void allCommandsShareTheirConventions(String command) {

@@ -11,7 +11,7 @@ import io.github.backstop.description.plan.PortPlan;
 import io.github.backstop.migration.plan.ServerPlan;
 import io.github.backstop.migration.write.Advice;
 import io.github.backstop.migration.write.Counts;
-import io.github.backstop.migration.write.VerdictLines;
+import io.github.backstop.migration.write.ReportedVerdicts;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import org.json.JSONArray;
@@ -55,7 +55,7 @@ final class Summary {
                     + ", written to " + directory);
             plan.findings().forEach(finding -> print(out, finding.line()));
             Advice.lines(plan).forEach(line -> print(out, line));
-            new VerdictLines(plan).lines().forEach(line -> print(out, line)); // last, so that they stay in view
+            new ReportedVerdicts(plan).lines().forEach(line -> print(out, line)); // last, so that they stay in view
         }
     }
 

@@ -76,7 +76,7 @@ class BindingsTest {
 
         assertThat(cell.migrate()).contains(" 2 findings\n", "BSTP2414I", "ibm-ejb-jar-bnd.xmi:1")
                 .doesNotContain("OldPort");
-        assertThat(cell.descriptor("glassfish-ejb-jar.xml")).contains("CLAIMS.IN");
+        assertThat(cell.descriptor("glassfish-ejb-jar.xml")).contains("lp/ClaimsPort").doesNotContain("OldPort");
     }
 
     @Test
@@ -92,8 +92,9 @@ class BindingsTest {
         cell.ejbJar("3.0", "destinationType=javax.jms.Queue", "destination=jms/ClaimsIn").migrate();
 
         for (String file : List.of("glassfish-ejb-jar.xml", "jboss-ejb3.xml")) {
-            assertThat(cell.descriptor(file)).contains(TestCell.property("destination=CLAIMS.IN"),
-                    TestCell.property("destinationType=jakarta.jms.Queue"));
+            assertThat(cell.descriptor(file)).contains(TestCell.property("destinationType=jakarta.jms.Queue"),
+                    TestCell.property("destinationLookup=" + (file.startsWith("jboss") ? "java:/" : "")
+                            + "jms/ClaimsIn")).doesNotContain("CLAIMS.IN");
         }
         assertThat(cell.descriptor("ibm-ejb-jar-bnd.xml")).contains("destination-binding-name=\"jms/ClaimsIn\"");
     }

@@ -84,7 +84,7 @@ class InputsTest {
             assertThat(jar.getPath("Bean.class")).content(StandardCharsets.ISO_8859_1).contains("jakarta/ejb")
                     .doesNotContain("javax/ejb");
             assertThat(jar.getPath("META-INF/glassfish-ejb-jar.xml")).content().contains("lp/ClaimsPort")
-                    .as("overrides the annotation").contains(">destination<");
+                    .as("overrides the annotation").contains(">destinationLookup<");
             assertThat(jar.getPath("META-INF/jboss-ejb3.xml")).content().contains("java:/lp/ClaimsPort");
             assertThat(jar.getPath("META-INF/jboss-ejb3.xml.original")).hasContent("<mine/>");
             assertThat(jar.getPath("META-INF/ibm-ejb-jar-bnd.xml")).content().contains("jca-adapter");

@@ -55,10 +55,13 @@ class MainTest {
         assertThat(Files.readString(module.resolve("jboss-ejb3.xml"))).contains("backstop.rar", "java:/lp/OrdersLP");
         for (String file : List.of("liberty-server.xml", "shop.ear/orders-ejb.jar/glassfish-ejb-jar.xml",
                 "shop.ear/orders-ejb.jar/jboss-ejb3.xml")) {
-            assertThat(Files.readString(server.resolve(file))).as(file).contains("topicName", "prices/#",
-                    "destinationType", "jakarta.jms.Topic", "subscriptionDurability", "subscriptionName",
+            assertThat(Files.readString(server.resolve(file))).as(file).contains("destinationType",
+                    "jakarta.jms.Topic", "subscriptionDurability", "subscriptionName",
                     "shop.ear/orders-ejb.jar/PriceBean", "clientId");
         }
+        assertThat(Files.readString(server.resolve("liberty-server.xml"))).contains("topicName=\"prices/#\"");
+        assertThat(Files.readString(module.resolve("glassfish-ejb-jar.xml"))
+                + Files.readString(module.resolve("jboss-ejb3.xml"))).doesNotContain("prices/#", ">ORDERS<");
         assertThat(Files.readString(server.resolve("report.txt"))).contains("BSTP0508W", "port OrdersLP: ");
         assertThat(out.toString(StandardCharsets.UTF_8)).contains("BSTP0522I server node1/server1: 3 listener ports",
                 "BSTP0510W");

@@ -59,8 +59,11 @@ class ServerBindingsTest {
     }
 
     private void assertReads(String queue, String module) throws IOException {
-        assertThat(input.written(module + "/glassfish-ejb-jar.xml")).contains(">" + queue + "<");
-        assertThat(input.written(module + "/jboss-ejb3.xml")).contains(">" + queue + "<");
+        String port = input.written(module + "/glassfish-ejb-jar.xml").replaceFirst("(?s).*>(lp/[^<]+)<.*", "$1");
+        assertThat(input.written(module + "/jboss-ejb3.xml")).contains(">java:/" + port + "<");
+        assertThat(input.written("report.txt").lines())
+                .anyMatch(line -> line.contains("connectionFactoryLookup=" + port + "_factory,")
+                        && line.contains("queueName=" + queue + ","));
     }
 
     @ParameterizedTest

@@ -171,7 +171,7 @@ public final class ApiUsage {
     List<Change> jakartaChanges() {
         List<Change> changes = new ArrayList<>();
         REMOVED.forEach((api, text) -> uses(api).ifPresent(file -> changes.add(new Change(file, "uses what Jakarta "
-                + "EE 10 has removed: " + text + ", or migrate with --target javax"))));
+                + "EE 10 has removed: " + text + ", or stay on javax (edition: javax, or --target javax)"))));
         return changes;
     }
 

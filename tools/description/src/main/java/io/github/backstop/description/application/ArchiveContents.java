@@ -469,8 +469,8 @@ public final class ArchiveContents {
             }
         });
         if (namespace == Namespace.JAVAX) {
-            apis.uses(Namespace.JAKARTA).ifPresent(file -> all.add(new Change(file, "uses jakarta.*; migrate with "
-                    + "--target jakarta")));
+            apis.uses(Namespace.JAKARTA).ifPresent(file -> all.add(new Change(file, "uses jakarta.*; take that edition "
+                    + "(edition: jakarta, or --target jakarta)")));
         } else {
             all.addAll(jakartaChanges);
             if (mqClients.isEmpty() || libraries.isUsed("org/json")) { // otherwise it came with IBM's client

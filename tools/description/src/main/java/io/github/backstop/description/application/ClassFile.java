@@ -192,7 +192,7 @@ public final class ClassFile {
         if (Stream.concat(find(annotations, "ejb/Schedule").stream(), find(annotations, "ejb/Schedules").stream()
                 .flatMap(all -> nested(all, "value"))).anyMatch(one -> !text(one, "persistent").equals("false"))) {
             changes.add(new Change(Set.of(TargetServer.LIBERTY), shown, "has a persistent timer; set persistent=false, "
-                    + "or add Liberty's persistent timer feature and a DefaultDataSource"));
+                    + "or add Liberty's persistent timer feature and a DefaultDataSource").onServer());
         }
         Stream.concat(repeated(annotations, "jms/JMSConnectionFactoryDefinition"),
                 Stream.of("ConnectionFactory", "AdministeredObject")

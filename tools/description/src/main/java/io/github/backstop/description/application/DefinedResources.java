@@ -32,7 +32,7 @@ public final class DefinedResources {
     /** @param level the setting that gives it another transaction level than XA, or an empty string */
     static Change notCarriedOver(Path file, String name, String level) {
         return new Change(file, "defines a JMS resource of its own, " + name + ", which is not carried over; remove "
-                + "the definition, use a name of the server such as jms/name, and migrate again"
+                + "the definition, use a name of the server such as jms/name"
                 + (level.isEmpty() ? "" : ". It has " + level + ", so give the new pool that level")).whenCalled();
     }
 
@@ -96,7 +96,7 @@ public final class DefinedResources {
         reported.add(definition.name());
         changes.add(new Change(definition.file(), "defines the destination " + definition.name() + ", which is not "
                 + "carried over, because " + reason + "; change the definition as "
-                + "docs/reference/existing-applications.md describes, and migrate again").whenCalled());
+                + "docs/reference/existing-applications.md describes").whenCalled());
     }
 
     /** Rewrites the definitions of a descriptor in place, and returns what was done. */

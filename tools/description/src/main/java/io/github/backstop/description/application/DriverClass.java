@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.bcel.classfile.ClassFormatException;
 import org.apache.bcel.classfile.ClassParser;
@@ -25,9 +26,11 @@ public final class DriverClass {
             + "\\).*");
 
     private final Set<String> setters = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+    private final String className;
     private final boolean read;
 
     public DriverClass(String className, List<Path> jars) {
+        this.className = className;
         Set<String> seen = new HashSet<>();
         Optional<String> next = Optional.of(className);
         while (next.filter(name -> !name.startsWith("java.") && seen.add(name)).isPresent()) {
@@ -56,5 +59,15 @@ public final class DriverClass {
 
     public boolean isKnownToHave(String property) {
         return setters.contains(property) || (!read && property.matches(STANDARD));
+    }
+
+    /** Returns a change for each property that the driver lacks, for the servers that then refuse its connections. */
+    public List<Change> refusals(String jndiName, boolean xa, Set<String> properties, Path file) {
+        Set<TargetServer> refusing = TargetServer.ALL.stream().filter(server -> server == TargetServer.WILDFLY
+                || (xa && XaWrapper.of(className, server).equals(Optional.of(XaWrapper.ANY))))
+                .collect(Collectors.toSet());
+        return properties.stream().filter(name -> read && !isKnownToHave(name)).map(name -> new Change(refusing, file,
+                "gives " + jndiName + " the property " + name + ", which its driver lacks; remove it").whenCalled())
+                .toList();
     }
 }

@@ -46,6 +46,6 @@ public record JBossDeclarations(String olderAdapter, boolean olderPool, List<Cha
 
     private static Optional<Change> change(Path file, String name, String remedy) {
         return Optional.of(new Change(TargetServer.WILDFLY.others(), file, "has a @Resource with " + name
-                + ", a name that only WildFly can have; " + remedy + ", and migrate again"));
+                + ", a name that only WildFly can have; " + remedy));
     }
 }

@@ -13,7 +13,7 @@ import java.util.Set;
  * @param propertyFiles  by bean, the file of each activation property that the old server may have obeyed and a new
  *                       one may not
  * @param otherListeners its message-driven beans that are no JMS listeners
- * @param descriptors    its descriptors by name, if it has such beans
+ * @param descriptors    its descriptors by name
  */
 public record ModuleMessaging(List<Use> uses, Map<String, Map<String, Path>> propertyFiles, Set<String> otherListeners,
                               Map<String, byte[]> descriptors) {

@@ -46,7 +46,7 @@ public final class SkippedBeans {
             if (!isBound(one, bound)) {
                 String reason = one.module().isEmpty() ? "it is in no packed module; pack it into an EJB jar"
                         : "it is in a library, and in a framework's package; move it to the module's own classes";
-                add(noPort(one.type(), reason + ", and migrate again").whenCalled(), origin != Origin.Type.CELL);
+                add(noPort(one.type(), reason).whenCalled(), origin != Origin.Type.CELL);
             }
         }
     }
@@ -80,7 +80,7 @@ public final class SkippedBeans {
     private void hiddenByWebXml(Declarations type) {
         Change change = new Change(type.file(), "has the " + type.beanType() + " bean " + name(type) + ", whose "
                 + "annotations are not carried over, because web.xml has no version of 2.5 or later; raise that to "
-                + "3.0, or remove the class if it never ran, and migrate again");
+                + "3.0, or remove the class if it never ran");
         changes.add(type.isMessageDriven() ? change : change.whenCalled());
     }
 
@@ -93,11 +93,11 @@ public final class SkippedBeans {
         } else if (annotations == Annotations.OLD_EJB_JAR) {
             notes.add(noPort(type, "ejb-jar.xml is older than version 3.0 and does not name that class"));
         } else if (annotations == Annotations.EJB_JAR_WITHOUT_VERSION) {
-            add(noPort(type, "ejb-jar.xml has no version; if the bean is to run, give it version 3.0, and migrate "
-                    + "again").whenCalled(), origin.mayBeJBoss());
+            add(noPort(type, "ejb-jar.xml has no version; if the bean is to run, give it version 3.0").whenCalled(),
+                    origin.mayBeJBoss());
         } else if (!owner.equals(type.name())) {
             add(noPort(type, ClassFile.oneLine(owner) + " also has the bean name " + type.beanName() + "; give each "
-                    + "a name of its own, and migrate again").whenCalled(), origin != Origin.Type.CELL);
+                    + "a name of its own").whenCalled(), origin != Origin.Type.CELL);
         }
     }
 

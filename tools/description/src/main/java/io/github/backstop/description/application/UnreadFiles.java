@@ -57,7 +57,7 @@ public final class UnreadFiles {
     void entry(Path archive, String entry) {
         if (entry.endsWith(".rar") && entry.matches("(?i).*(jms|mq|artemis).*")) {
             changes.add(new Change(archive.resolve(entry), "has a messaging adapter of its own, whose resources are "
-                    + "not carried over; if Backstop replaces it, remove it and migrate again").whenCalled());
+                    + "not carried over; if Backstop replaces it, remove it").whenCalled());
         }
     }
 
@@ -69,7 +69,7 @@ public final class UnreadFiles {
         }
         if (entry.matches(".*/(application|web-fragment)\\.xml") && REFERENCE.matcher(text).find()) {
             changes.add(new Change(file, "declares a JMS reference that gets no binding; declare it in web.xml or "
-                    + "ejb-jar.xml, and migrate again").whenCalled());
+                    + "ejb-jar.xml").whenCalled());
         }
         if (ABOUT_BEANS.matcher(entry + text).find()) {
             values.put(file, values(text));
@@ -108,7 +108,7 @@ public final class UnreadFiles {
         return alternatives.stream()
                 .filter(one -> modules.contains(one.module()) || !withoutMessaging.contains(one.entry()))
                 .map(one -> new Change(one.namedIn(), ClassFile.oneLine("has the alt-dd " + one.entry() + " for "
-                        + one.module()) + ", which is not read; make it the module's own descriptor, and migrate again")
+                        + one.module()) + ", which is not read; make it the module's own descriptor")
                         .whenCalled()).toList();
     }
 
@@ -144,7 +144,7 @@ public final class UnreadFiles {
             List<String> named = names.stream().distinct().filter(texts::contains).toList();
             if (!named.isEmpty()) {
                 found.add(new Change(file, "has a descriptor for " + named + " that is not read; move its settings to "
-                        + "the module's ejb-jar.xml or web.xml, remove it, and migrate again").whenCalled());
+                        + "the module's ejb-jar.xml or web.xml, remove it").whenCalled());
             }
         });
         return found;

@@ -5,6 +5,7 @@ import io.github.backstop.description.application.ArchiveContents;
 import io.github.backstop.description.application.ClassFile;
 import io.github.backstop.description.application.Origin;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -21,10 +22,27 @@ public final class ApplicationReader {
     private Map<String, ModuleFiles> packed = Map.of();
     private ArchiveContents contents = new ArchiveContents();
     private ServerBindings serverBindings = new ServerBindings();
+    private Map<String, DescribedBindings> described = Map.of();
     private Archive archive;
 
     public ApplicationReader(String name) {
         this.name = name;
+    }
+
+    /**
+     * Reads an archive under the name that a description gives it.
+     *
+     * @param described by the path of each module
+     * @param names     of the server's resources, to look for among the archive's strings
+     */
+    public static Application read(String name, Path file, Origin.Type origin,
+                                   Map<String, DescribedBindings> described, Set<String> names)
+            throws UnreadableInputException {
+        Archive archive = new Archive(file, "");
+        ApplicationReader reader = new ApplicationReader(name);
+        reader.described = described;
+        reader.useArchive(archive, ArchiveReader.read(file, file, archive.isModule() ? name : "", names, origin));
+        return reader.read(origin);
     }
 
     public void useDeployment(Deployment found) {
@@ -68,8 +86,9 @@ public final class ApplicationReader {
         for (Map.Entry<String, ModuleFiles> module : merged.entrySet()) {
             List<String> own = deployment.targetsOf(module.getKey());
             module.getValue().listeners.putAll(contents.otherListeners(alone ? "" : module.getKey() + "/"));
-            modules.add(new ModuleReader(name, module.getKey(), module.getValue(), own,
-                    origin).read(moduleName -> serverBindings.claim(moduleName, alone), contents.skippedBeans()));
+            modules.add(new ModuleReader(name, module.getKey(), module.getValue(), own, origin,
+                    described.getOrDefault(module.getKey(), DescribedBindings.NONE))
+                    .read(moduleName -> serverBindings.claim(moduleName, alone), contents.skippedBeans()));
         }
         Map<String, List<String>> bound = new HashMap<>();
         modules.forEach(module -> bound.put(module.path(), module.beans().stream().map(BeanBinding::bean).toList()));

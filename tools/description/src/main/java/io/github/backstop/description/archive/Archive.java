@@ -25,6 +25,11 @@ public record Archive(Path file, String entry) {
         return fileName().matches("(?i).*\\.[jw]ar");
     }
 
+    /** Returns the path of the module that it is itself; empty for an EAR. */
+    public String module() {
+        return isModule() ? fileName() : "";
+    }
+
     public void copyTo(Path target) throws IOException {
         if (entry.isEmpty()) {
             Files.copy(file, target, StandardCopyOption.REPLACE_EXISTING);

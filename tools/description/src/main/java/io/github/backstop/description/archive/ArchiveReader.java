@@ -55,21 +55,26 @@ public final class ArchiveReader {
         contents = new ArchiveContents(names);
     }
 
-    /** @param names those of the old server, to look for among the archive's strings */
-    public static Packed read(Path shown, Path file, boolean isModule, Set<String> names, Origin.Type origin)
+    /**
+     * Reads an application.
+     *
+     * @param module the path that an archive gets which is a module itself; empty for an EAR
+     * @param names  those of the server, to look for among the archive's strings
+     */
+    public static Packed read(Path shown, Path file, String module, Set<String> names, Origin.Type origin)
             throws UnreadableInputException {
         Set<String> likeFrameworks = new HashSet<>();
-        Packed packed = new ArchiveReader(shown, names, likeFrameworks, Set.of()).read(file, isModule, origin);
+        Packed packed = new ArchiveReader(shown, names, likeFrameworks, Set.of()).read(file, module, origin);
         Set<String> removed = packed.contents().removedClients();
         // only its whole contents tell such a module or client from a library
         return likeFrameworks.isEmpty() && removed.isEmpty() ? packed
-                : new ArchiveReader(shown, names, likeFrameworks, removed).read(file, isModule, origin);
+                : new ArchiveReader(shown, names, likeFrameworks, removed).read(file, module, origin);
     }
 
-    private Packed read(Path file, boolean isModule, Origin.Type origin) throws UnreadableInputException {
+    private Packed read(Path file, String module, Origin.Type origin) throws UnreadableInputException {
         try (InputStream in = new BufferedInputStream(Files.newInputStream(file))) {
             Limits.checkSize(shown, Files.size(file), Limits.ARCHIVE_BYTES);
-            scan(shown, "", in, isModule ? file.getFileName().toString() : "", isModule ? 1 : 0);
+            scan(shown, "", in, module, module.isEmpty() ? 0 : 1);
             contents.repair(origin);
         } catch (IOException | InvalidPathException e) {
             throw new UnreadableInputException(shown + ": cannot be read as an archive: " + e.getMessage());

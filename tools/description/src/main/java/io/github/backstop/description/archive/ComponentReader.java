@@ -53,7 +53,7 @@ final class ComponentReader {
         String host = webBindings.get("virtual-host", "name") + webBindings.get("virtualHostName");
         if (!host.isEmpty() && !host.equals("default_host")) {
             changes.add(new Change(Set.of(TargetServer.LIBERTY), webBindings.source().file(), "is bound to the virtual "
-                    + "host " + host + "; add a virtualHost with that id, or bind it to default_host"));
+                    + "host " + host + "; add a virtualHost with that id, or bind it to default_host").onServer());
         }
     }
 
@@ -77,9 +77,7 @@ final class ComponentReader {
         changes.addAll(references.changes());
         changes.addAll(listeners.changes());
         Map<String, byte[]> descriptors = new TreeMap<>();
-        if (!listeners.otherListeners().isEmpty()) {
-            files.descriptors.forEach((name, file) -> descriptors.put(name, file.bytes()));
-        }
+        files.descriptors.forEach((name, file) -> descriptors.put(name, file.bytes()));
         return new Components(beans, references.types(), lookups, injected, values, modern, changes, settings,
                 new ModuleMessaging(uses, listeners.propertyFiles(), listeners.otherListeners(), descriptors));
     }

@@ -191,7 +191,7 @@ final class MessageDrivenBeans {
                 // the other servers ignore case
                 changes.add(new Change(typed.equalsIgnoreCase(meant.get()) ? Set.of(TargetServer.WILDFLY)
                         : TargetServer.ALL, file, "has " + typed + " in bean " + name + ", but the adapter refuses a "
-                        + "misspelt " + meant.get() + "; rename or remove it, and migrate again"));
+                        + "misspelt " + meant.get() + "; rename or remove it"));
             }
         });
     }
@@ -202,7 +202,7 @@ final class MessageDrivenBeans {
         if (taken.source.file().endsWith("jboss.xml") && !taken.mappedName.isEmpty()
                 && !isSame(destination, taken.mappedName)) {
             change(taken, "names " + taken.mappedName + " for bean " + name + ", whose own destination " + destination
-                    + " is taken; make them agree, and migrate again");
+                    + " is taken; make them agree");
         }
         taken.properties.forEach((property, value) -> {
             if (!property.matches(OF_PORT) && !isSame(value, own.properties.getOrDefault(property, value))) {
@@ -225,7 +225,7 @@ final class MessageDrivenBeans {
         if (!different.isEmpty()) {
             change(other, "disagrees about " + different + " of bean " + name + " with "
                     + taken.source.file().getFileName() + ", which is taken; remove the descriptor that the old server "
-                    + "did not read, and migrate again");
+                    + "did not read");
         }
     }
 
@@ -235,14 +235,14 @@ final class MessageDrivenBeans {
                         .filter(key -> bean.properties.get(key).contains("${") && !key.matches(variables)),
                 Stream.of("max-pool-size").filter(any -> bean.hasUnreadablePoolSize()))
                 .forEach(key -> change(bean, "has an expression in " + key + " of bean " + name + ", which only the "
-                        + "old server could expand; write its value, and migrate again"));
+                        + "old server could expand; write its value"));
     }
 
     private void reportType(String name, BeanActivation bean, Map<String, String> properties) {
         if (!bean.destinationType.matches("|.*\\.jms\\.Destination")
                 && !isSame(bean.destinationType, properties.getOrDefault(BeanActivation.TYPE, ""))) {
             change(bean, "gives bean " + name + " the message-destination-type " + bean.destinationType
-                    + ", which is not its destinationType; make them agree, and migrate again");
+                    + ", which is not its destinationType; make them agree");
         }
     }
 

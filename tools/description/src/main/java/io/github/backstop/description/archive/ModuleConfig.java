@@ -12,7 +12,7 @@ import java.util.Set;
  *
  * @param path     within its application
  * @param bindings the binding files in force, by file name
- * @param beanIds  bean names by their ids in ejb-jar.xml, which .xmi files refer to
+ * @param beanIds  what .xmi files refer to: the names of beans by id, and of references by {@code bean#id}
  * @param files    names of the descriptors that it has
  * @param targets  servers and clusters that it is mapped to; empty if unknown
  */
@@ -29,6 +29,18 @@ public record ModuleConfig(String path, List<BeanBinding> beans, List<Reference>
 
     /** Something in the module that needs the user's attention. */
     public record Note(Source source, String text) { }
+
+    /** Returns whether one of its .xmi files binds a reference. */
+    public boolean hasXmiBinding(Reference reference) {
+        return beanIds.entrySet().stream().anyMatch(id -> id.getKey().startsWith(reference.bean() + "#")
+                && id.getValue().equals(reference.name()));
+    }
+
+    /** Returns the names of its descriptors for Payara and WildFly, if new ones replace or hide them. */
+    public List<String> serverDescriptors() {
+        return references.isEmpty() && beans.isEmpty() ? List.of()
+                : files.stream().filter(file -> file.matches("(glassfish|payara|sun|jboss).*")).sorted().toList();
+    }
 
     public boolean isWeb() {
         return isWeb(path);

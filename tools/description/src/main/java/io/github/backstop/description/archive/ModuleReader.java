@@ -38,15 +38,16 @@ final class ModuleReader {
     private final ReferenceReader references;
     private final ModuleSettingsReader settings;
 
-    ModuleReader(String application, String path, ModuleFiles files, List<String> targets, Origin.Type origin) {
+    ModuleReader(String application, String path, ModuleFiles files, List<String> targets, Origin.Type origin,
+                 DescribedBindings described) {
         this.application = application;
         this.path = path;
         this.files = files;
         this.targets = targets;
         this.origin = origin;
         listeners = new MessageDrivenBeans(files, origin);
-        references = new ReferenceReader(notes, origin != Origin.Type.CELL);
-        settings = new ModuleSettingsReader(notes, beanIds, listeners);
+        references = new ReferenceReader(notes, origin != Origin.Type.CELL, described.references());
+        settings = new ModuleSettingsReader(notes, beanIds, listeners, described.entries());
     }
 
     /** @param server returns what Liberty's configuration has for a module of that name, by element */
@@ -101,7 +102,10 @@ final class ModuleReader {
         if (!files.classes.isEmpty()) {
             references.keepOnly(found.beans().keySet());
         }
-        return new ModuleConfig(path, beans, references.list(), bindings, beanIds,
+        found.changes().addAll(references.applyDescription(found.beans()));
+        Map<String, String> ids = new HashMap<>(beanIds);
+        ids.putAll(references.namesByOwnerAndId());
+        return new ModuleConfig(path, beans, references.list(), bindings, ids,
                 Set.copyOf(files.descriptors.keySet()), notes, targets, files.source, found);
     }
 

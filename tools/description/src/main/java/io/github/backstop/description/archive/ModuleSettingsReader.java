@@ -25,13 +25,16 @@ final class ModuleSettingsReader {
     private final List<ModuleConfig.Note> notes;
     private final Map<String, String> beanIds;
     private final MessageDrivenBeans listeners;
+    private final List<ModuleSettings.EnvironmentEntry> described;
     private final Map<String, String> referenceIds = new HashMap<>();
     private final Map<List<String>, String> isolation = new HashMap<>();
     private final Map<String, Integer> timeouts = new TreeMap<>();
     private final Map<List<String>, ModuleSettings.EnvironmentEntry> entries = new LinkedHashMap<>();
     private final Set<String> beanNames = new HashSet<>();
 
-    ModuleSettingsReader(List<ModuleConfig.Note> notes, Map<String, String> beanIds, MessageDrivenBeans listeners) {
+    ModuleSettingsReader(List<ModuleConfig.Note> notes, Map<String, String> beanIds, MessageDrivenBeans listeners,
+                         List<ModuleSettings.EnvironmentEntry> described) {
+        this.described = described;
         this.listeners = listeners;
         this.notes = notes;
         this.beanIds = beanIds;
@@ -73,6 +76,8 @@ final class ModuleSettingsReader {
                     });
         }
         Stream.of("ejb-jar-ext", "web-ext").filter(server::containsKey).map(server::get).forEach(this::override);
+        described.forEach(one -> entries.remove(List.of(one.bean(), one.name())));
+        described.forEach(one -> entries.put(List.of(one.bean(), one.name()), one));
         return new ModuleSettings(isolation, timeouts, List.copyOf(entries.values()), beanNames, inForce,
                 Optional.ofNullable(files.descriptors.get("jboss-ejb3.xml")).map(Descriptor::bytes));
     }

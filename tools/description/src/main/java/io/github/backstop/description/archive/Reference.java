@@ -8,9 +8,25 @@ package io.github.backstop.description.archive;
  * @param beanType {@code session}, {@code message-driven} or {@code entity}
  * @param declared whether a deployment descriptor declares it; otherwise an annotation does
  * @param alias    authentication alias of the binding, or empty
+ * @param described whether the description binds it, and not the archive
  */
 public record Reference(String bean, String beanType, Type type, String name, boolean declared, String jndiName,
-                        String alias, Source source) {
+                        String alias, Source source, boolean described) {
+    public Reference(String bean, String beanType, Type type, String name, boolean declared, String jndiName,
+                     String alias, Source source) {
+        this(bean, beanType, type, name, declared, jndiName, alias, source, false);
+    }
+
+    /** WebSphere's tools also bind an injected MessageDrivenContext, to a name that nothing has. */
+    public boolean mayBeAContext() {
+        return !declared && type == Type.RESOURCE_ENV;
+    }
+
+    /** Returns this reference with the resource that a description gives it. */
+    Reference boundLike(Reference other) {
+        return new Reference(bean, beanType, type, name, declared, other.jndiName, "", other.source, true);
+    }
+
 
     /** The kinds of reference, in the order that deployment descriptors require. */
     public enum Type {

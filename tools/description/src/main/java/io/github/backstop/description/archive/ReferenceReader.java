@@ -6,6 +6,7 @@ import io.github.backstop.description.application.ClassFile;
 import io.github.backstop.description.application.JndiNames;
 import io.github.backstop.description.application.TargetServer;
 import io.github.backstop.description.archive.ModuleConfig.Note;
+import io.github.backstop.common.property.Spelling;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -48,10 +49,13 @@ final class ReferenceReader {
     private final Map<String, String> types = new TreeMap<>();
     private final List<Change> unsupplied = new ArrayList<>();
     private final Map<List<String>, Change> disagreements = new LinkedHashMap<>();
+    private final Map<List<String>, Reference> described = new LinkedHashMap<>();
+    private final Map<String, String> namesByOwnerAndId = new HashMap<>();
     private final boolean defaultBindings;
 
     /** @param defaultBindings whether a reference without a binding stands for the resource of its own name */
-    ReferenceReader(List<Note> notes, boolean defaultBindings) {
+    ReferenceReader(List<Note> notes, boolean defaultBindings, List<Reference> described) {
+        described.forEach(reference -> this.described.put(key(reference.bean(), reference.name()), reference));
         this.notes = notes;
         this.defaultBindings = defaultBindings;
     }
@@ -67,12 +71,12 @@ final class ReferenceReader {
     }
 
     List<Change> changes() {
-        Stream<Change> undecided = disagreements.keySet().stream().filter(key -> !explicit.containsKey(key))
-                .map(disagreements::get);
+        Stream<Change> undecided = disagreements.keySet().stream()
+                .filter(key -> !explicit.containsKey(key) && !described.containsKey(key)).map(disagreements::get);
         return Stream.concat(Stream.concat(unsupplied.stream(), undecided),
                 withoutBinding.entrySet().stream().map(one -> new Change(
                         one.getValue().source().file(), "has no binding for reference " + one.getKey().get(1)
-                                + "; if it is used, bind it and migrate again").whenCalled())).toList();
+                                + "; if it is used, bind it").whenCalled())).toList();
     }
 
     /** Reads the names that a server's descriptor gives the references of a bean or a web module. The first wins. */
@@ -84,7 +88,7 @@ final class ReferenceReader {
                 if (!JndiNames.plain(taken).equals(JndiNames.plain(mappedName(element)))) {
                     disagreements.put(key, new Change(element.source().file(), "disagrees about reference " + key.get(1)
                             + " with another descriptor, whose " + taken + " is taken; remove the descriptor that the "
-                            + "old server did not read, and migrate again").whenCalled());
+                            + "old server did not read").whenCalled());
                 }
             });
         }
@@ -117,6 +121,7 @@ final class ReferenceReader {
         Integer bound = positions.getOrDefault(key, positions.get(key("", injection.name())));
         String target = serverNames.getOrDefault(key,
                 serverNames.getOrDefault(key("", injection.name()), injection.target()));
+        target = describedTarget(key).orElse(target);
         if (bound != null) {
             type(references.get(bound).jndiName(), injection.type());
         } else if (JndiNames.isScoped(target) && target.equals(injection.target())
@@ -152,6 +157,45 @@ final class ReferenceReader {
     private static Reference boundLike(Reference own, Reference other) {
         return new Reference(own.bean(), own.beanType(), own.type(), own.name(), own.declared(), other.jndiName(),
                 other.alias(), other.source());
+    }
+
+    private Optional<Reference> described(List<String> key) {
+        return Optional.ofNullable(described.getOrDefault(key, described.get(key("", key.get(1)))));
+    }
+
+    private Optional<String> describedTarget(List<String> key) {
+        return described(key).map(Reference::jndiName);
+    }
+
+    /**
+     * Lets the description override all other bindings. Call it last.
+     *
+     * @param beans the type of each bean
+     * @return a change for each reference that only the description has
+     */
+    List<Change> applyDescription(Map<String, String> beans) {
+        Map<List<String>, Reference> unknown = new LinkedHashMap<>(described);
+        references.replaceAll(own -> described(key(own.bean(), own.name())).map(other -> {
+            unknown.remove(key(other.bean(), other.name()));
+            type(other.jndiName(), types.getOrDefault(own.jndiName(), ""));
+            return own.boundLike(other);
+        }).orElse(own));
+        // a library's class can inject it, which the scan does not follow
+        unknown.values().forEach(one -> references.add(new Reference(one.bean(), beans.getOrDefault(one.bean(), ""),
+                one.type(), one.name(), false, one.jndiName(), "", one.source(), true)));
+        return unknown.values().stream().map(one -> new Change(one.source().file(), "binds " + one.name()
+                + (one.bean().isEmpty() ? "" : " of bean " + one.bean()) + ", but no such reference was found"
+                + Spelling.hint(one.name(), namesOf(one.bean())) + "; correct or remove it").whenCalled()).toList();
+    }
+
+    private List<String> namesOf(String bean) {
+        return Stream.concat(positions.keySet().stream(), withoutBinding.keySet().stream())
+                .filter(key -> key.get(0).equals(bean)).map(key -> key.get(1)).toList();
+    }
+
+    /** Returns the names of the references that .xmi files bind, by {@code bean#id}. */
+    Map<String, String> namesByOwnerAndId() {
+        return namesByOwnerAndId;
     }
 
     /** In Payara's and WildFly's descriptors, the bindings of a bean that is gone would declare that bean. */
@@ -211,7 +255,7 @@ final class ReferenceReader {
                 continue;
             } else if (name.isEmpty() || resource.isEmpty()) {
                 notes.add(new Note(binding.source(), "has a binding (" + name + resource + ") without a JNDI name, or "
-                        + "for a reference that its descriptor lacks; fix it and migrate again"));
+                        + "for a reference that its descriptor lacks; fix it"));
                 continue;
             }
             Optional<Declaration> declared = Optional.ofNullable(unbound.remove(JndiNames.inEnvironment(name)));
@@ -219,6 +263,8 @@ final class ReferenceReader {
                     declared.map(Declaration::name).orElse(name), declared.isPresent(), resource, alias(binding),
                     binding.source()), declared.map(Declaration::javaType).orElse(""));
             explicit.put(key(bean, name), binding);
+            binding.children().stream().filter(child -> child.name().startsWith("binding"))
+                    .forEach(link -> namesByOwnerAndId.put(bean + "#" + binding.referencedId(link.name()), name));
         }
         unbound.values().forEach(declaration -> unbound(bean, beanType, declaration));
     }
@@ -245,9 +291,9 @@ final class ReferenceReader {
         if (defaultBindings && JndiNames.isOfWildFly(declaration.name())) {
             unsupplied.add(new Change(TargetServer.WILDFLY.others(), element.source().file(), "declares the reference "
                     + declaration.name() + ", a name that only WildFly can have; name it "
-                    + JndiNames.plain(declaration.name()) + ", and migrate again"));
+                    + JndiNames.plain(declaration.name())));
         }
-        resource = serverNames.getOrDefault(key, resource);
+        resource = describedTarget(key).orElse(serverNames.getOrDefault(key, resource));
         if (resource.isEmpty() && defaultBindings && declaration.javaType().matches(".*\\.(jms|sql|mail|net)\\..*")) {
             resource = element.textOf("mapped-name").isEmpty() ? key.get(1) : element.textOf("mapped-name");
         }

@@ -77,7 +77,7 @@ final class ServerDescriptors {
                     .isPresent();
             if (listens && !beans.containsKey(name) && !otherListeners.contains(name)) {
                 changes.add(new Change(bean.source().file(), name.equals("*")
-                        ? "configures all beans with *, which is not carried over; name each bean, and migrate again"
+                        ? "configures all beans with *, which is not carried over; name each bean"
                         : "configures bean " + name + ", which neither an annotation nor ejb-jar.xml declares; "
                                 + "declare it there, or remove the entry").whenCalled());
             }

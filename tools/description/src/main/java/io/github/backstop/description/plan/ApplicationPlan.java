@@ -29,6 +29,9 @@ public record ApplicationPlan(String name, Optional<Archive> archive, List<Modul
 
     /** Returns the name of the converted copy. An EAR keeps the name that its {@code java:global} names have. */
     public String fileName() {
+        if (name.matches("(?i).*\\.[jw]ar") && archive.filter(one -> !one.isModule()).isEmpty()) {
+            return name;
+        }
         return archive.filter(Archive::isModule).map(Archive::fileName)
                 .orElse(name.replaceFirst("(?i)(\\.ear)?$", ".ear"));
     }

@@ -2,6 +2,7 @@
 package io.github.backstop.description.plan;
 
 import io.github.backstop.description.application.TransactionLevel;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 
@@ -35,5 +36,12 @@ public record PoolPlan(String jndiName, TransactionLevel transactions, String ma
 
     public static String nameOf(String jndiName) {
         return UniqueNames.plain(jndiName) + "_pool";
+    }
+
+    /** Returns all its properties, with a variable for each that the user supplies. */
+    public Map<String, String> withVariables() {
+        Map<String, String> all = new HashMap<>(properties);
+        secrets.forEach((property, secret) -> all.put(property, "${" + secret.variable() + "}"));
+        return all;
     }
 }

@@ -4,6 +4,7 @@ package io.github.backstop.description.plan;
 import io.github.backstop.description.application.TargetServer;
 import io.github.backstop.description.archive.BeanBinding;
 import io.github.backstop.description.rules.AdapterVerdict;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,11 +18,25 @@ import java.util.function.UnaryOperator;
  * @param beans      that are bound to it, and whose names are known
  * @param jndiName   of the administered object, without a server's prefix
  * @param lookups    properties of the administered object that are JNDI names, without a server's prefix
+ * @param ofBeans    the activation properties of each bean that has its own
  */
 public record PortPlan(String name, Map<String, String> settings, Map<String, String> activation,
-                       List<BeanBinding> beans, String jndiName, String description, Map<String, String> lookups) {
+                       List<BeanBinding> beans, String jndiName, String description, Map<String, String> lookups,
+                       Map<BeanBinding, Map<String, String>> ofBeans) {
     public static final String FACTORY = "connectionFactoryLookup";
     public static final String DESTINATION = "destinationLookup";
+
+    /** A port whose beans all get the same activation properties. */
+    public PortPlan(String name, Map<String, String> settings, Map<String, String> activation, List<BeanBinding> beans,
+                    String jndiName, String description, Map<String, String> lookups) {
+        this(name, settings, activation, beans, jndiName, description, lookups, Map.of());
+    }
+
+    public static Map<BeanBinding, PortPlan> byBean(List<PortPlan> ports) {
+        Map<BeanBinding, PortPlan> byBean = new HashMap<>();
+        ports.forEach(port -> port.beans().forEach(bean -> byBean.put(bean, port)));
+        return byBean;
+    }
 
     public static String jndiNameOf(String name) {
         return "lp/" + UniqueNames.plain(name);
@@ -37,9 +52,18 @@ public record PortPlan(String name, Map<String, String> settings, Map<String, St
         return all;
     }
 
-    /** What goes into a bean's descriptor. The address stays out if a factory has it, so that it is in one place. */
-    public Map<String, String> binding(UnaryOperator<String> jndi) {
-        Map<String, String> binding = new LinkedHashMap<>(activation);
+    public Map<String, String> activation(BeanBinding bean) {
+        return ofBeans.getOrDefault(bean, activation);
+    }
+
+    /** Returns whether the administered object says which queue or topic the port reads. */
+    public boolean namesItsDestination() {
+        return lookups.containsKey(DESTINATION) || settings.containsKey("queueName");
+    }
+
+    /** The address stays out if a factory has it, so that it is in one place. */
+    private Map<String, String> binding(BeanBinding bean, UnaryOperator<String> jndi) {
+        Map<String, String> binding = new LinkedHashMap<>(activation(bean));
         if (lookups.containsKey(FACTORY)) {
             binding.keySet().removeAll(PoolPlan.ADDRESS);
         }
@@ -47,15 +71,16 @@ public record PortPlan(String name, Map<String, String> settings, Map<String, St
         return binding;
     }
 
-    /** Also overrides what the bean says about its destination: in WebSphere the port or the binding decides. */
+    /** Returns what goes into a bean's descriptor. It overrides the bean's destination, because the port decides. */
     public Map<String, String> binding(BeanBinding bean, TargetServer server, UnaryOperator<String> jndi) {
-        Map<String, String> binding = binding(jndi);
+        Map<String, String> binding = binding(bean, jndi);
         Map<String, String> declared = bean.declared();
         String property = binding.containsKey("topicName") ? "topicName" : "queueName";
-        if (declared.containsKey("destinationType")) {
+        boolean decides = namesItsDestination() || binding.containsKey(property);
+        if (decides && declared.containsKey("destinationType")) {
             binding.putIfAbsent("destinationType", "jakarta.jms.Queue");
         }
-        if (declared.containsKey("useJNDI")) {
+        if (decides && declared.containsKey("useJNDI")) {
             binding.put("useJNDI", "false");
         }
         // Servers have a specification validated before the port is read. A lookup defers that part.
@@ -68,10 +93,13 @@ public record PortPlan(String name, Map<String, String> settings, Map<String, St
             }
             return binding;
         }
-        if (declared.containsKey("destination") && binding.containsKey(property)) {
-            binding.put("destination", binding.get(property));
-        } else if (declared.containsKey("destination") && lookups.containsKey(DESTINATION)) {
+        if (declared.containsKey("destination") && lookups.containsKey(DESTINATION)) {
             binding.put(DESTINATION, jndi.apply(lookups.get(DESTINATION)));
+        } else if (declared.containsKey("destination") && binding.containsKey(property)) {
+            binding.put("destination", binding.get(property));
+        }
+        if (namesItsDestination() && !declared.containsKey(property)) {
+            binding.remove(property); // or another queue would need another archive
         }
         bean.properties().forEach((name, value) -> {
             if (declared.getOrDefault(name, "").contains("${") && AdapterVerdict.restricts(name)) {

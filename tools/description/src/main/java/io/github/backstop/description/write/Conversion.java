@@ -85,7 +85,7 @@ public final class Conversion {
         Map<String, Map<String, String>> packed = new TreeMap<>();
         descriptors.forEach((module, files) -> packed.put(module, new TreeMap<>(files)));
         for (ApplicationPlan.ModulePlan module : application.modules()) {
-            OtherListeners.keep(module.module().components().messaging(), packed.get(module.module().path()));
+            ReplacedDescriptors.keep(module.module().components().messaging(), packed.get(module.module().path()));
         }
         return packed;
     }

@@ -4,6 +4,7 @@ package io.github.backstop.description.write;
 import static io.github.backstop.description.application.XmlDocuments.children;
 
 import io.github.backstop.description.application.JndiNames;
+import io.github.backstop.description.application.ModuleSettings;
 import io.github.backstop.description.application.XmlDocuments;
 import io.github.backstop.description.archive.BeanBinding;
 import io.github.backstop.description.archive.Descriptor;
@@ -21,6 +22,7 @@ import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -36,6 +38,8 @@ public final class LibertyBindings {
     private final BeanDescriptors beans;
     private final Map<String, String> specifications = new HashMap<>();
     private final Map<List<String>, String> factories = new HashMap<>();
+    /** The resources that a description binds, by bean and reference. */
+    private final Map<List<String>, String> described = new HashMap<>();
     /** Each element's children by their name, because a module can have thousands of beans. */
     private final IdentityHashMap<Element, Map<String, List<Element>>> byName = new IdentityHashMap<>();
 
@@ -43,6 +47,9 @@ public final class LibertyBindings {
         this.beans = beans;
         module = plan.module();
         references = plan.references();
+        references.stream().filter(bound -> bound.reference().described()).forEach(bound -> described.put(
+                List.of(bound.reference().bean(), JndiNames.inEnvironment(bound.reference().name())),
+                bound.jndiName()));
         beans.listeners().forEach(bean -> specifications.put(bean.bean(), specificationId(bean)));
         plan.references().stream().filter(bound -> bound.target() == ApplicationPlan.Target.FACTORY)
                 // Liberty reads a reference's isolation level itself, so the copy without one serves all
@@ -69,8 +76,10 @@ public final class LibertyBindings {
             files.put(file.getKey(), XmlDocuments.text(root));
         }
         boolean ofBeans = !specifications.isEmpty() || references.stream()
-                .anyMatch(one -> !one.reference().bean().isEmpty());
-        boolean ofWeb = references.stream().anyMatch(one -> one.reference().bean().isEmpty());
+                .anyMatch(one -> !one.reference().bean().isEmpty())
+                || boundEntries().anyMatch(entry -> !entry.bean().isEmpty());
+        boolean ofWeb = references.stream().anyMatch(one -> one.reference().bean().isEmpty())
+                || boundEntries().anyMatch(entry -> entry.bean().isEmpty());
         for (String root : List.of("ejb-jar-bnd", "web-bnd")) {
             if ((root.equals("web-bnd") ? ofWeb : ofBeans) && module.components().annotated()
                     && files.keySet().stream().noneMatch(name -> name.contains(root))) {
@@ -88,8 +97,25 @@ public final class LibertyBindings {
         }
         references.stream().filter(bound -> root.getLocalName().equals(bound.reference().bean().isEmpty() ? "web-bnd"
                 : "ejb-jar-bnd")).forEach(bound -> complete(root, bound));
+        boundEntries().filter(entry -> root.getLocalName().equals(entry.bean().isEmpty() ? "web-bnd" : "ejb-jar-bnd"))
+                .forEach(entry -> bind(root, entry));
         edit(root);
         return XmlDocuments.text(root);
+    }
+
+    private Stream<ModuleSettings.EnvironmentEntry> boundEntries() {
+        return module.components().settings().entries().stream().filter(ModuleSettings.EnvironmentEntry::bound);
+    }
+
+    /** On Liberty, a binding's value overrides the descriptor's. */
+    private void bind(Element root, ModuleSettings.EnvironmentEntry entry) {
+        String type = module.components().beans().get(entry.bean());
+        if (entry.bean().isEmpty() || type != null) {
+            Element binding = named(entry.bean().isEmpty() ? root : named(root, type, entry.bean()), "env-entry",
+                    entry.name());
+            binding.removeAttribute("binding-name");
+            binding.setAttribute("value", entry.value());
+        }
     }
 
     /** Binds a reference that only an annotation or a descriptor had named. */
@@ -133,6 +159,7 @@ public final class LibertyBindings {
 
     private void edit(Element element) {
         respell(element);
+        follow(element);
         switch (element.getLocalName()) {
             case "message-driven" -> bean(element);
             case "ejbBindings" -> xmiBean(element);
@@ -143,6 +170,30 @@ public final class LibertyBindings {
             default -> { }
         }
         children(element, ".*").forEach(this::edit);
+    }
+
+    /** Points a binding of the archive at the resource of the description, whose factory has the user. */
+    private void follow(Element binding) {
+        boolean xmi = binding.getLocalName().matches("(res|res(ource)?Env|messageDestination)RefBindings");
+        if (!xmi && !binding.getLocalName().matches("(resource|resource-env|message-destination)-ref")) {
+            return;
+        }
+        Element owner = (Element) binding.getParentNode();
+        String bean = xmi ? module.beanIds().getOrDefault(linkedId(owner, "enterpriseBean"), "")
+                : owner.getAttribute("name").strip();
+        String name = xmi ? module.beanIds().getOrDefault(bean + "#" + linkedId(binding, "binding.*"), "")
+                : binding.getAttribute("name");
+        String resource = described.get(List.of(bean, JndiNames.inEnvironment(name)));
+        if (resource != null) {
+            binding.setAttribute(xmi ? "jndiName" : "binding-name", Dialect.text(resource));
+            binding.removeAttribute("loginConfigurationName");
+            children(binding, "authentication-alias|properties").forEach(binding::removeChild);
+        }
+    }
+
+    private static String linkedId(Element binding, String link) {
+        return children(binding, link).stream().findFirst()
+                .map(one -> one.getAttribute("href").strip().replaceFirst(".*#", "")).orElse("");
     }
 
     private void bean(Element bean) {
@@ -158,8 +209,7 @@ public final class LibertyBindings {
     }
 
     private void xmiBean(Element bean) {
-        children(bean, "enterpriseBean").stream().findFirst()
-                .map(link -> module.beanIds().get(link.getAttribute("href").strip().replaceFirst(".*#", "")))
+        Optional.ofNullable(module.beanIds().get(linkedId(bean, "enterpriseBean")))
                 .filter(specifications::containsKey).ifPresent(name -> {
                     List.of("listenerInputPortName", "destinationJndiName", "activationSpecAuthAlias")
                             .forEach(bean::removeAttribute);

@@ -9,6 +9,7 @@ import io.github.backstop.description.plan.Installation;
 import io.github.backstop.description.plan.Placeholder;
 import io.github.backstop.description.plan.PoolPlan;
 import io.github.backstop.description.plan.PortPlan;
+import io.github.backstop.description.rules.AdapterVerdict;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,12 +18,12 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The MQSC for the old server's queue managers: what the ports, the console and the applications need there. */
+/** The MQSC for a server's queue managers: what the ports, the console and the applications need there. */
 public final class ProductionQueues {
     public static final String FILE = "production.mqsc";
 
     private static final String INTRODUCTION = """
-            * Run each part on its queue manager, after the old server has stopped.
+            * Run each part on its queue manager, after any old server has stopped.
             * A DEFINE of an object that exists fails, and changes nothing. If a topic
             * string has an object already, give that one the model queues and grants.
             * Give each new queue the MAXMSGL of its messages, if that is above 4 MB.
@@ -45,12 +46,14 @@ public final class ProductionQueues {
     private final Map<String, Map<String, String>> factories = new HashMap<>();
     private final Map<String, Map<String, String>> destinations = new HashMap<>();
     private final Map<String, QueueManagerCommands> byManager = new TreeMap<>();
-    private final boolean production;
+    private final Map<String, String> adapter;
 
     private ProductionQueues(Installation plan) {
-        production = plan.setup().production();
+        adapter = plan.adapter();
         for (PoolPlan pool : plan.pools()) {
-            factories.put(pool.jndiName(), withVariables(pool.properties(), pool.secrets()));
+            Map<String, String> connection = new HashMap<>(adapter);
+            connection.putAll(pool.withVariables());
+            factories.put(pool.jndiName(), connection);
         }
         for (DestinationPlan destination : plan.destinations()) {
             destinations.put(destination.jndiName(), withVariables(destination.properties(), destination.variables()));
@@ -81,21 +84,38 @@ public final class ProductionQueues {
 
     private void port(PortPlan port) {
         Map<String, String> activation = port.activation();
-        Map<String, String> connection = new HashMap<>(activation);
+        Map<String, String> connection = new HashMap<>(adapter);
+        connection.putAll(activation);
         connection.putAll(factories.getOrDefault(port.lookups().get("connectionFactoryLookup"), Map.of()));
         Login login = Login.of(connection);
         Map<String, String> destination = destinations.getOrDefault(port.lookups().get("destinationLookup"), Map.of());
-        boolean retriesByTime = production && ProductionProfile.withoutRetryFor(activation).isEmpty();
+        Map<String, String> settings = new HashMap<>(adapter);
+        settings.putAll(activation);
+        settings.putAll(port.settings());
+        boolean retriesByTime = AdapterVerdict.decide(settings).filter(one -> !one.settings().retryFor().isZero())
+                .isPresent();
         if (!activation.getOrDefault("destinationType", "").endsWith("Topic")) {
             String queue = destination.getOrDefault("baseQueueName",
                     activation.getOrDefault("queueName", "<queue of port " + port.name() + ">"));
+            if (isNew(port)) {
+                commands(login).create(login.user(), plain(queue), port.settings().get("backoutRequeueQueue"),
+                        retriesByTime, connection.getOrDefault("channel", ""));
+            }
             commands(login).read(login.user(), plain(queue), retriesByTime);
             return;
         }
         TopicObject topic = new TopicObject(plain(destination.getOrDefault("baseTopicName",
                 activation.getOrDefault("topicName", "${topic of port " + port.name() + "}"))));
         boolean durable = activation.getOrDefault("subscriptionDurability", "").equalsIgnoreCase("Durable");
-        commands(login).subscribe(port.name(), login.user(), topic, durable, production);
+        boolean production = ProductionProfile.NAME.equalsIgnoreCase(settings.get("profile"));
+        commands(login).subscribe(port.name(), login.user(), topic, durable, production || retriesByTime,
+                retriesByTime);
+    }
+
+    /** A bean that names its port was written for Backstop. Any other has read its queue on an old server. */
+    private static boolean isNew(PortPlan port) {
+        return port.settings().containsKey("queueName")
+                && port.beans().stream().allMatch(bean -> bean.declared().containsKey("listenerPortJndi"));
     }
 
     /** The code does not say which factory goes with which destination, so each of its users gets each grant. */

@@ -38,6 +38,9 @@ final class QueueManagerCommands {
     /** @param object the words of SET AUTHREC that name it */
     private record Grant(String object, String user, boolean known) { }
 
+    private record NewQueue(String backout, boolean retriesByTime, boolean known) { }
+
+    private final Map<String, NewQueue> created = new LinkedHashMap<>();
     private final Set<String> notes = new LinkedHashSet<>();
     private final Set<Command> definitions = new LinkedHashSet<>();
     /** By input queue, whether all its ports retry by time. Any other port needs the threshold. */
@@ -49,6 +52,24 @@ final class QueueManagerCommands {
 
     void connect(String user) {
         add(new Grant("OBJTYPE(QMGR)", user, true), "CONNECT,INQ");
+    }
+
+    /**
+     * Defines the queue of a new bean. Its MAXMSGL leaves room for a dead-letter header in 4 MB.
+     *
+     * @param ownBackout the port's own backout queue; null if it has none
+     * @param channel    only its administrator knows whom that may admit
+     */
+    void create(String user, String queue, String ownBackout, boolean retriesByTime, String channel) {
+        String backout = ownBackout == null ? queue + ".BOQ" : ownBackout;
+        boolean known = isName(queue) && isName(backout);
+        created.merge(queue, new NewQueue(backout, retriesByTime, known), (first, next) ->
+                new NewQueue(first.backout(), first.retriesByTime() && retriesByTime, first.known()));
+        newQueue(user, backout, known);
+        if (!channel.isEmpty()) {
+            definitions.add(new Command("DEFINE CHANNEL(" + quoted(channel) + ") CHLTYPE(SVRCONN) HBINT(30) "
+                    + "SSLCIPH(<CipherSpec>) MCAUSER(<user>)", false));
+        }
     }
 
     /** The queue keeps its BOQNAME, which only its queue manager knows. */
@@ -65,7 +86,8 @@ final class QueueManagerCommands {
      * A subscription's queue is a copy of its model. Without the profile, that has the queue manager's usual threshold.
      * With it, only a durable subscriber retries by time.
      */
-    void subscribe(String port, String user, TopicObject topic, boolean durable, boolean production) {
+    void subscribe(String port, String user, TopicObject topic, boolean durable, boolean production,
+                   boolean retriesByTime) {
         boolean known = topic.isKnown();
         String backout = topic.name() + ".BOQ";
         define(backout, known);
@@ -74,7 +96,7 @@ final class QueueManagerCommands {
         notes.add(TOPIC_BACKOUT_NOTE);
         newQueue(user, TrashName.of(backout), known);
         String model = topic.name() + (durable ? ".DURABLE" : ".NDURABLE");
-        String threshold = durable ? " BOTHRESH(0)" : " BOTHRESH(3)";
+        String threshold = retriesByTime ? " BOTHRESH(0)" : " BOTHRESH(3)";
         definitions.add(new Command("DEFINE QMODEL(" + quoted(model) + ") LIKE('SYSTEM." + (durable ? "" : "N")
                 + "DURABLE.MODEL.QUEUE') MAXDEPTH(999999999) BOQNAME(" + quoted(backout) + ")"
                 + (production ? threshold : ""), known));
@@ -132,6 +154,9 @@ final class QueueManagerCommands {
 
     String text() {
         List<Command> all = new ArrayList<>(definitions);
+        created.forEach((name, queue) -> all.add(new Command("DEFINE QLOCAL(" + quoted(name) + ") BOTHRESH("
+                + (queue.retriesByTime() ? 0 : 3) + ") BOQNAME(" + quoted(queue.backout())
+                + ") DEFPSIST(YES) MAXMSGL(4194132) MAXDEPTH(100000)", queue.known())));
         topics.forEach((name, topic) -> all.add(new Command(
                 topic.text() + String.join("", models.getOrDefault(name, Set.of())), topic.complete())));
         grants.forEach((grant, authorities) -> all.add(new Command("SET AUTHREC " + grant.object() + " PRINCIPAL("
@@ -148,7 +173,7 @@ final class QueueManagerCommands {
         }
         String open = lines(all, false);
         return lines(all, true) + (open.isEmpty() ? "" : """
-                * The old server's files lack a name for each of these, or some other fact.
+                * Each of these lacks a name or a fact that only the MQ administrator knows.
                 * Complete those that apply here, remove their stars, and run them too.
                 """ + String.join("", notes) + open);
     }

@@ -172,7 +172,7 @@ final class CellReader {
                 throw new UnreadableInputException(file + ": there is no such file");
             }
             Archive archive = new Archive(file, "");
-            ArchiveReader.Packed packed = ArchiveReader.read(file, file, archive.isModule(), names, Origin.Type.CELL);
+            ArchiveReader.Packed packed = ArchiveReader.read(file, file, archive.module(), names, Origin.Type.CELL);
             List<String> matches = readers.containsKey(name(file)) ? List.of()
                     : readers.keySet().stream().filter(name -> readers.get(name).hasModules(packed)).toList();
             String name = matches.isEmpty() ? name(file) : matches.get(0);
@@ -200,7 +200,7 @@ final class CellReader {
         if (packed.isPresent()) {
             Path file = packed.get();
             reader.useArchive(Files.isRegularFile(input) ? new Archive(input, file.toString()) : new Archive(file, ""),
-                    ArchiveReader.read(CellDirectory.relative(directory, file), file, false, names, Origin.Type.CELL));
+                    ArchiveReader.read(CellDirectory.relative(directory, file), file, "", names, Origin.Type.CELL));
         }
         return reader;
     }

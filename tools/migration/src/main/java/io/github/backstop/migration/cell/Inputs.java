@@ -129,7 +129,7 @@ final class Inputs {
             }
             Archive archive = new Archive(file, "");
             ApplicationReader reader = new ApplicationReader(archive.fileName());
-            reader.useArchive(archive, ArchiveReader.read(file, file, archive.isModule(), names, origin));
+            reader.useArchive(archive, ArchiveReader.read(file, file, archive.module(), names, origin));
             reader.useBindings(bindings.apply(file));
             if (applications.put(archive.fileName(), reader.read(origin)) != null) {
                 throw new UnreadableInputException(file + ": another archive was already given for "

@@ -49,13 +49,12 @@ final class Applications {
                 .flatMap(reference -> bind(application, subject, reference,
                         module.components().settings().isolation(reference.bean(), reference.name())).stream())
                                 .toList();
-        List<String> own = module.files().stream().filter(file -> file.matches("(glassfish|payara|sun|jboss).*"))
-                .sorted().toList();
-        if (!own.isEmpty() && !(references.isEmpty() && module.beans().isEmpty())) {
+        List<String> own = module.serverDescriptors();
+        if (!own.isEmpty()) {
             String has = subject + " already has " + own;
             findings.add(new Finding(Kind.APPLICATION, module.source(), has + ". The new descriptors replace or hide "
                     + "them, and a replaced one stays in the copy as *.original. The ports and references that "
-                    + "report.txt lists are carried over; merge only other settings, such as roles",
+                    + "report.txt lists are carried over; merge only other settings. Roles are kept",
                     has + ", which the copy replaces; merge any settings besides ports and references"));
         }
         return new ModulePlan(module, references);
@@ -75,8 +74,7 @@ final class Applications {
                 || resources.definedBy(application, reference.jndiName()).isPresent()) {
             return Optional.of(new BoundReference(reference, reference.jndiName(), Target.DESTINATION));
         }
-        // WebSphere's tools also bind an injected MessageDrivenContext, to a name that nothing has
-        boolean bind = target.isPresent() || reference.declared() || reference.type() != Reference.Type.RESOURCE_ENV;
+        boolean bind = target.isPresent() || !reference.mayBeAContext();
         findings.add(Kind.REFERENCE, reference.source(), subject + " binds reference " + reference.name() + " to "
                 + reference.jndiName() + (reference.alias().isEmpty() ? "" : " with alias " + reference.alias())
                 + (isolation.isEmpty() ? "" : " at " + isolation)

@@ -7,6 +7,7 @@ import io.github.backstop.description.application.DriverClass;
 import io.github.backstop.description.application.TargetServer;
 import io.github.backstop.description.application.XaWrapper;
 import io.github.backstop.description.plan.DataSourcePlan;
+import io.github.backstop.description.plan.DriverTimeouts;
 import io.github.backstop.description.plan.Placeholder;
 import io.github.backstop.description.plan.PoolPlan;
 import io.github.backstop.description.plan.UniqueNames;
@@ -20,7 +21,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The data sources of one new server. Each needs its driver, so only those that an application names are made. */
@@ -106,10 +106,7 @@ final class DataSources {
         List<DataSourcePlan.DriverJar> jars = drivers.take(from);
         DriverClass driver = new DriverClass(className, jars.stream().flatMap(jar -> jar.original().stream()).toList());
         Map<String, String> properties = driverProperties(from, driver);
-        refusals.put(jndiName, properties.keySet().stream()
-                .filter(name -> driver.isRead() && !driver.isKnownToHave(name))
-                .map(name -> new Change(refusing(className, xa), dataSource.source().file(), "gives " + jndiName
-                        + " the property " + name + ", which its driver lacks; remove it").whenCalled()).toList());
+        refusals.put(jndiName, driver.refusals(jndiName, xa, properties.keySet(), dataSource.source().file()));
         Map<String, Placeholder> secrets = new LinkedHashMap<>();
         credentials.signOn(jndiName, "user", from, properties, secrets);
         credentials.unresolved(jndiName, from, properties, secrets);
@@ -118,7 +115,7 @@ final class DataSources {
             from.report(Finding.Kind.DATA_SOURCE, "has a driver that Backstop does not know; give it a socket timeout, "
                     + "and turn on connection validation on Payara and WildFly");
         } else if (xa) {
-            new DriverTimeouts(vendor.get(), driver, properties, secrets).add(from);
+            addTimeouts(from, vendor.get(), properties, new DriverTimeouts(vendor.get(), driver, properties, secrets));
         }
         int maximum = Numbers.isIn(from.peek(POOL_SIZE), 1, Integer.MAX_VALUE)
                 ? Integer.parseInt(from.take(POOL_SIZE)) : 10;
@@ -132,16 +129,27 @@ final class DataSources {
                 properties, secrets, isolation);
     }
 
+    private static void addTimeouts(Attributes from, DatabaseVendor vendor, Map<String, String> properties,
+                                    DriverTimeouts timeouts) {
+        List<String> added = new ArrayList<>();
+        List<String> refused = new ArrayList<>();
+        for (String timeout : vendor.timeouts()) {
+            if (!DatabaseVendor.isSet(timeout, properties)) {
+                (timeouts.put(timeout) ? added : refused).add(timeout);
+            }
+        }
+        if (!added.isEmpty()) {
+            from.report(Finding.Kind.DATA_SOURCE, "gets " + added + "; raise that if a statement may take longer");
+        }
+        if (!refused.isEmpty()) {
+            from.report(Finding.Kind.NO_EQUIVALENT, "needs " + refused + ", or a silent network holds a delivery for "
+                    + "ever; add that to its URL or its driver's settings");
+        }
+    }
+
     /** Returns the properties for which a server would refuse the connections of a data source. */
     List<Change> refusals(String jndiName) {
         return refusals.get(jndiName);
-    }
-
-    /** The other servers skip a property that the driver lacks. */
-    private Set<TargetServer> refusing(String driver, boolean xa) {
-        return TargetServer.ALL.stream().filter(server -> server == TargetServer.WILDFLY
-                        || (xa && XaWrapper.of(driver, server).equals(Optional.of(XaWrapper.ANY))))
-                .collect(Collectors.toSet());
     }
 
     private static void advise(Attributes from, String driver, XaWrapper wrapper) {

@@ -4,11 +4,14 @@ package io.github.backstop.migration.plan;
 import io.github.backstop.description.application.Namespace;
 import io.github.backstop.description.application.Origin;
 import io.github.backstop.description.application.ServerSetup;
+import io.github.backstop.description.application.TargetServer;
 import io.github.backstop.description.archive.Application;
 import io.github.backstop.description.archive.BeanBinding;
 import io.github.backstop.description.archive.Source;
 import io.github.backstop.description.plan.ApplicationPlan;
 import io.github.backstop.description.plan.PortPlan;
+import io.github.backstop.description.verdict.PortCheck;
+import io.github.backstop.description.verdict.ServerFacts;
 import io.github.backstop.migration.cell.Cell;
 import io.github.backstop.migration.cell.ListenerPortConfig;
 import io.github.backstop.migration.cell.Resource;
@@ -82,14 +85,15 @@ public final class Planner {
             bean(bean, portNames).ifPresent(specification -> ports.add(specifications.port(specification, bean)));
         }
         ports.replaceAll(setup::withProfile);
-        ports.forEach(port -> port.beans().forEach(bean -> new PortCheck(port, bean, resources).report()));
+        MigratedServer facts = new MigratedServer(resources, PortPlan.byBean(ports), namespace,
+                cell.origin().runtime(server.path()));
+        ports.forEach(port -> port.beans().forEach(bean -> reportRefusals(port, bean, facts)));
         List<Application> installed = cell.applications(server).stream()
                 .filter(application -> !application.name().isEmpty()).toList();
         List<ApplicationPlan> applications = installed.stream()
-                .map(new Applications(resources, new Verdicts(resources, ports, installed, namespace,
-                        cell.origin().runtime(server.path())))::plan).toList();
+                .map(new Applications(resources, new Verdicts(resources, facts, installed))::plan).toList();
         resources.reportUnusedDataSources();
-        TakenNames.clashes(resources, namespace).forEach(clash ->
+        resources.takenNames(namespace).forEach(clash ->
                 findings.add(Kind.NAME_TAKEN, new Source(clash.file(), 1), "the script " + clash.text()));
         expressions(ports, applications);
         members();
@@ -99,6 +103,13 @@ public final class Planner {
         edits.ifPresent(any -> resources.reportRefusalsOfEditedFiles());
         return new ServerPlan(server, ports, resources.factories.all(), findings.list(), resources.destinations.all(),
                 applications, findings.remarks(), resources.dataSources.all(), cell.origin(), namespace, rest, edits);
+    }
+
+    /** A bean whose archive was not given gets no verdict, so these are findings too. */
+    private void reportRefusals(PortPlan port, BeanBinding bean, ServerFacts facts) {
+        new PortCheck(port, bean, cell.origin(), facts).changes().forEach(change -> findings.add(Kind.VALUE_NOT_ALLOWED,
+                bean.source(), "listener port " + port.name() + (change.servers().equals(TargetServer.ALL) ? ""
+                        : " on " + change.servers()) + " " + change.text()));
     }
 
     private PortPlan port(ListenerPortConfig port, List<BeanBinding> beans) {

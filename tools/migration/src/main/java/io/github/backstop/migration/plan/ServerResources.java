@@ -1,15 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.migration.plan;
 
+import io.github.backstop.description.application.Change;
 import io.github.backstop.description.application.DefinedResources;
 import io.github.backstop.description.application.DestinationDefinition;
 import io.github.backstop.description.application.JndiNames;
+import io.github.backstop.description.application.Namespace;
 import io.github.backstop.description.application.Origin;
 import io.github.backstop.description.archive.Application;
 import io.github.backstop.description.archive.BeanBinding;
 import io.github.backstop.description.archive.Source;
 import io.github.backstop.description.plan.UniqueNames;
 import io.github.backstop.description.rules.AdapterVerdict;
+import io.github.backstop.description.verdict.TakenNames;
 import io.github.backstop.migration.cell.Cell;
 import io.github.backstop.migration.cell.ListenerPortConfig;
 import io.github.backstop.migration.cell.Resource;
@@ -132,5 +135,9 @@ final class ServerResources {
 
     List<Resource> ownResources(Application application) {
         return cell.ownResources(application);
+    }
+
+    List<Change> takenNames(Namespace namespace) {
+        return TakenNames.clashes(factories.all(), destinations.all(), dataSources.all(), origin, namespace);
     }
 }

@@ -14,7 +14,6 @@ import io.github.backstop.migration.plan.ServerPlan;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -39,8 +38,7 @@ final class EditedFiles {
             Files.write(directory.resolve(file.getKey()), file.getValue());
         }
         if (plan.origin().type() == Origin.Type.WILDFLY) {
-            Map<BeanBinding, PortPlan> ports = new HashMap<>();
-            plan.ports().forEach(port -> port.beans().forEach(bean -> ports.put(bean, port)));
+            Map<BeanBinding, PortPlan> ports = PortPlan.byBean(plan.ports());
             for (ApplicationPlan application : plan.applications()) {
                 application(server.resolve(APPLICATIONS), application, ports, plan);
             }

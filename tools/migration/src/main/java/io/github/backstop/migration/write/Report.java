@@ -25,7 +25,7 @@ final class Report {
                 + Counts.of(plan.pools().size(), "connection factory", "connection factories") + ", "
                 + Counts.of(plan.findings().stream().filter(Finding::needsDecision).toList().size(), "finding",
                         "findings"));
-        VerdictLines verdicts = new VerdictLines(plan);
+        ReportedVerdicts verdicts = new ReportedVerdicts(plan);
         lines.addAll(verdicts.lines());
         lines.addAll(Advice.lines(plan));
         lines.addAll(verdicts.otherFindings());

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.github.backstop.migration.write;
+package io.github.backstop.description.write;
 
 import io.github.backstop.description.archive.Source;
 import java.util.ArrayList;
@@ -12,7 +12,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
 /** Makes one entry of the lines that say the same of several beans, resources or files. */
-final class SimilarLines {
+public final class SimilarLines {
 
     /** A name follows the word for its kind. Those of secrets and subscriptions are derived from a bean's. */
     private static final Pattern NAME = Pattern.compile("(?:(?<=\\b(?:bean|port|specification|factory|resource"
@@ -23,14 +23,14 @@ final class SimilarLines {
     private final Map<List<String>, List<Line>> byShape = new LinkedHashMap<>();
 
     /** Adds a line that reads {@code opening + place + text}. Lines are joined only if their openings are equal. */
-    void add(String opening, Source source, String place, String text) {
+    public void add(String opening, Source source, String place, String text) {
         List<String> names = NAME.matcher(text).results().map(MatchResult::group).toList();
         byShape.computeIfAbsent(List.of(opening, NAME.matcher(text).replaceAll("")), shape -> new ArrayList<>())
                 .add(new Line(opening + place + text, source, names));
     }
 
     /** Returns the first line of each kind, with the count and the subjects of the others. */
-    List<String> entries() {
+    public List<String> entries() {
         return byShape.values().stream().map(SimilarLines::entry).toList();
     }
 

@@ -13,25 +13,31 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.w3c.dom.Element;
+import org.w3c.dom.Node;
 
 /**
- * Keeps the entries of beans that are no JMS listeners when their descriptor is replaced. They may hold passwords, so
- * they go only into the archive that had them.
+ * Keeps the roles, the context root and the beans that are no JMS listeners when a server's descriptor is replaced.
+ * They may hold passwords, so they go only into the archive that had them.
  */
-final class OtherListeners {
+final class ReplacedDescriptors {
     /** The old files that each new one replaces or hides. The server read the first that the module has. */
     private static final Map<String, List<String>> REPLACED = Map.of(
             "payara-ejb-jar.xml", List.of("payara-ejb-jar.xml"),
             "glassfish-ejb-jar.xml", List.of("glassfish-ejb-jar.xml", "sun-ejb-jar.xml"),
-            "jboss-ejb3.xml", List.of("jboss-ejb3.xml"));
+            "payara-web.xml", List.of("payara-web.xml", "glassfish-web.xml", "sun-web.xml"),
+            "glassfish-web.xml", List.of("glassfish-web.xml", "sun-web.xml"),
+            "jboss-ejb3.xml", List.of("jboss-ejb3.xml"),
+            "jboss-web.xml", List.of("jboss-web.xml"));
+    private static final String KEPT = "context-root|security(-role(-mapping)?|-domain)?";
 
-    private OtherListeners() { }
+    private ReplacedDescriptors() { }
 
     /** @param files the module's new descriptors by name, which are changed in place */
     static void keep(ModuleMessaging module, Map<String, String> files) throws IOException {
         for (Map.Entry<String, String> file : files.entrySet()) {
             Optional<Element> old = REPLACED.getOrDefault(file.getKey(), List.of()).stream()
-                    .map(module.descriptors()::get).filter(Objects::nonNull).findFirst().flatMap(OtherListeners::parse);
+                    .map(module.descriptors()::get).filter(Objects::nonNull).findFirst()
+                    .flatMap(ReplacedDescriptors::parse);
             if (old.isPresent()) {
                 Element root = XmlDocuments.parse(new ByteArrayInputStream(
                         file.getValue().getBytes(StandardCharsets.UTF_8)));
@@ -39,9 +45,18 @@ final class OtherListeners {
                     XmlDocuments.children(old.get(), section.getLocalName())
                             .forEach(from -> module.otherListeners().forEach(bean -> copy(bean, from, section)));
                 }
+                keepSettings(old.get(), root);
+                XmlDocuments.children(root, "assembly-descriptor").forEach(section -> XmlDocuments.children(old.get(),
+                        "assembly-descriptor").forEach(from -> keepSettings(from, section)));
                 file.setValue(XmlDocuments.text(root));
             }
         }
+    }
+
+    private static void keepSettings(Element from, Element to) {
+        Node first = to.getFirstChild();
+        XmlDocuments.children(from, KEPT)
+                .forEach(setting -> to.insertBefore(to.getOwnerDocument().importNode(setting, true), first));
     }
 
     private static Optional<Element> parse(byte[] descriptor) {
@@ -55,6 +70,7 @@ final class OtherListeners {
     private static void copy(String bean, Element from, Element to) {
         Map<String, Element> byElement = new LinkedHashMap<>();
         Stream.of("*", bean).flatMap(name -> entries(from, name).stream())
+                .filter(entry -> !entry.getLocalName().matches(KEPT))
                 .forEach(entry -> byElement.put(entry.getLocalName(), entry));
         if (!byElement.isEmpty()) {
             entries(to, bean).forEach(to::removeChild);

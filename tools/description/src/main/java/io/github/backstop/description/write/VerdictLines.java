@@ -1,52 +1,53 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.github.backstop.migration.write;
+package io.github.backstop.description.write;
 
 import io.github.backstop.description.application.Change;
 import io.github.backstop.description.application.TargetServer;
 import io.github.backstop.description.application.Verdict;
 import io.github.backstop.description.archive.Source;
 import io.github.backstop.description.plan.ApplicationPlan;
-import io.github.backstop.migration.plan.Finding;
-import io.github.backstop.migration.plan.ServerPlan;
-import java.nio.file.Path;
+import io.github.backstop.description.plan.Installation;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** The verdicts as text. Each step stands once, whichever servers and applications need it. */
 public final class VerdictLines {
 
-    private final ServerPlan plan;
-    private final Map<Path, List<Finding>> findingsByFile;
-    private final Set<Finding> repeated = new HashSet<>();
+    /** The message id and the line of a finding that says the same as a step. */
+    public record Citation(String id, Source source) { }
+
+    private final Installation plan;
+    private final Set<TargetServer> wanted;
+    private final Function<Change, Optional<Citation>> citations;
     /** The application under which each step stands. */
     private final Map<Change, String> listedFor = new HashMap<>();
     private final List<String> lines = new ArrayList<>();
 
-    public VerdictLines(ServerPlan plan) {
+    private VerdictLines(Installation plan, Set<TargetServer> wanted, Function<Change, Optional<Citation>> citations) {
         this.plan = plan;
-        findingsByFile = plan.findings().stream().collect(Collectors.groupingBy(finding -> finding.source().file()));
-        plan.applications().forEach(this::application);
-        notChecked();
+        this.wanted = wanted;
+        this.citations = citations;
     }
 
-    public List<String> lines() {
-        return List.copyOf(lines);
+    public static List<String> of(Installation plan, Set<TargetServer> servers) {
+        return of(plan, servers, step -> Optional.empty());
     }
 
-    /** Returns the entries for those findings that need a decision, and that no step repeats. */
-    public List<String> otherFindings() {
-        SimilarLines others = new SimilarLines();
-        plan.findings().stream().filter(finding -> finding.needsDecision() && !repeated.contains(finding))
-                .forEach(finding -> others.add(finding.kind().id() + " ", finding.source(), finding.source() + ": ",
-                        finding.brief()));
-        return others.entries();
+    public static List<String> of(Installation plan, Set<TargetServer> servers,
+                                  Function<Change, Optional<Citation>> citations) {
+        VerdictLines text = new VerdictLines(plan, servers, citations);
+        plan.applications().forEach(text::application);
+        text.notChecked();
+        return text.lines;
     }
 
     private void application(ApplicationPlan application) {
@@ -66,43 +67,42 @@ public final class VerdictLines {
                     + ": it cannot start without them");
             steps(application, blocked, Change::blocksStart);
         }
-        Predicate<Change> whenCalled = change -> !change.blocksStart();
-        List<TargetServer> failing = servers(application, one -> one.changes().stream().anyMatch(whenCalled));
-        if (!failing.isEmpty()) {
-            lines.add("BSTP2410W " + name + " fails on " + join(failing, ", ") + " if this code is called:");
-            steps(application, failing, whenCalled);
+        warnings(application, change -> !change.blocksStart() && !change.ofServer(), "BSTP2410W " + name + " fails on ",
+                " if this code is called:");
+        warnings(application, change -> !change.blocksStart() && change.ofServer(), "BSTP2421W " + name + " fails on ",
+                " unless the server already has these:");
+    }
+
+    private void warnings(ApplicationPlan application, Predicate<Change> kind, String before, String after) {
+        List<TargetServer> servers = servers(application, one -> one.changes().stream().anyMatch(kind));
+        if (!servers.isEmpty()) {
+            lines.add(before + join(servers, ", ") + after);
+            steps(application, servers, kind);
         }
     }
 
-    private void steps(ApplicationPlan application, List<TargetServer> servers, Predicate<Change> wanted) {
+    private void steps(ApplicationPlan application, List<TargetServer> servers, Predicate<Change> kind) {
         SimilarLines steps = new SimilarLines();
         Map<String, Integer> listedEarlier = new LinkedHashMap<>();
         for (Change change : application.verdicts().stream().flatMap(verdict -> verdict.changes().stream())
-                .filter(wanted).distinct().toList()) {
-            List<Finding> findings = findingsOf(change);
-            repeated.addAll(findings);
+                .filter(kind).filter(change -> !Collections.disjoint(servers, change.servers())).distinct()
+                .toList()) {
+            Optional<Citation> citation = citations.apply(change);
             String earlier = listedFor.putIfAbsent(change, application.name());
             if (earlier != null) {
                 listedEarlier.merge(earlier, 1, Integer::sum);
                 continue;
             }
             List<TargetServer> own = servers.stream().filter(change.servers()::contains).toList();
-            String id = findings.isEmpty() ? "" : findings.get(0).kind().id() + " ";
-            Source source = findings.isEmpty() ? new Source(change.file(), 1) : findings.get(0).source();
+            String id = citation.map(one -> one.id() + " ").orElse("");
+            Source source = citation.map(Citation::source).orElse(new Source(change.file(), 1));
             String opening = "  - " + (change.text().contains(id.strip()) ? "" : id)
                     + (own.equals(servers) ? "" : "on " + join(own, " and ") + ", ");
             steps.add(opening, source, (source.line() > 1 ? source : source.file()) + " ", change.text());
         }
         lines.addAll(steps.entries());
-        listedEarlier.forEach((other, count) -> lines.add("  - " + Counts.of(count, "step that is", "steps that are")
-                + " listed for " + other));
-    }
-
-    /** A finding puts its subject before the text of a step, or a step quotes the finding of a resource. */
-    private List<Finding> findingsOf(Change change) {
-        return findingsByFile.getOrDefault(change.file(), List.of()).stream()
-                .filter(finding -> finding.text().endsWith(change.text()) || change.text().endsWith(finding.text()))
-                .toList();
+        listedEarlier.forEach((other, count) -> lines.add("  - " + count
+                + (count == 1 ? " step that is" : " steps that are") + " listed for " + other));
     }
 
     private void notChecked() {
@@ -113,8 +113,9 @@ public final class VerdictLines {
                 lines.add("BSTP2411I not checked for " + String.join(", ", names) + ": " + String.join("; ", what)));
     }
 
-    private static List<TargetServer> servers(ApplicationPlan application, Predicate<Verdict> condition) {
-        return application.verdicts().stream().filter(condition).map(Verdict::server).toList();
+    private List<TargetServer> servers(ApplicationPlan application, Predicate<Verdict> condition) {
+        return application.verdicts().stream().filter(condition).map(Verdict::server).filter(wanted::contains)
+                .toList();
     }
 
     private static String join(List<TargetServer> servers, String separator) {

@@ -1,16 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.github.backstop.migration.plan;
+package io.github.backstop.description.plan;
 
 import io.github.backstop.description.application.DatabaseVendor;
 import io.github.backstop.description.application.DriverClass;
-import io.github.backstop.description.plan.Placeholder;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
 /** Gives a driver the timeouts that it lacks. Without them, a silent network holds a delivery for ever. */
-final class DriverTimeouts {
+public final class DriverTimeouts {
     private static final String ORACLE_PROPERTIES = "connectionProperties";
 
     private final DatabaseVendor vendor;
@@ -19,32 +16,16 @@ final class DriverTimeouts {
     private final Map<String, Placeholder> secrets;
 
     /** @param properties of the driver, which this class changes */
-    DriverTimeouts(DatabaseVendor vendor, DriverClass driver, Map<String, String> properties,
-                   Map<String, Placeholder> secrets) {
+    public DriverTimeouts(DatabaseVendor vendor, DriverClass driver, Map<String, String> properties,
+                          Map<String, Placeholder> secrets) {
         this.vendor = vendor;
         this.driver = driver;
         this.properties = properties;
         this.secrets = secrets;
     }
 
-    void add(Attributes from) {
-        List<String> added = new ArrayList<>();
-        List<String> refused = new ArrayList<>();
-        for (String timeout : vendor.timeouts()) {
-            if (!DatabaseVendor.isSet(timeout, properties)) {
-                (put(timeout) ? added : refused).add(timeout);
-            }
-        }
-        if (!added.isEmpty()) {
-            from.report(Finding.Kind.DATA_SOURCE, "gets " + added + "; raise that if a statement may take longer");
-        }
-        if (!refused.isEmpty()) {
-            from.report(Finding.Kind.NO_EQUIVALENT, "needs " + refused + ", or a silent network holds a delivery for "
-                    + "ever; add that to its URL or its driver's settings");
-        }
-    }
-
-    private boolean put(String timeout) {
+    /** Adds one of {@link DatabaseVendor#timeouts()}. Returns false if the driver has no place for it. */
+    public boolean put(String timeout) {
         String[] pair = timeout.split("=", 2);
         Optional<String> url = key("url");
         if (vendor == DatabaseVendor.MARIADB || (vendor == DatabaseVendor.MYSQL && url.isPresent())) {

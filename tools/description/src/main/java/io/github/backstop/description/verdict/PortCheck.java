@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.github.backstop.migration.plan;
+package io.github.backstop.description.verdict;
 
 import io.github.backstop.description.application.Change;
 import io.github.backstop.description.application.EnvironmentVariable;
@@ -19,23 +19,17 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /** Finds why a bean would not be activated. A server also gives the adapter the properties that the bean declares. */
-record PortCheck(PortPlan port, BeanBinding bean, ServerResources resources) {
+public record PortCheck(PortPlan port, BeanBinding bean, Origin origin, ServerFacts facts) {
     private static final String PER_BEAN = "useJNDI|poolTimeout|receiveC.*|destinationType|queueName";
     private static final String FREE_TEXT = "subscriptionName|hostName|userName|localAddress|ssl.*|.*Exit(Init)?";
     private static final String USED_AS_TEXT = FREE_TEXT + "|username|password|clientId|messageSelector"
             + "|connectionNameList|ccdtURL|applicationName|arbitraryProperties";
 
-    /** A bean whose archive was not given gets no verdict, so these are findings too. */
-    void report() {
-        changes().forEach(change -> resources.findings.add(Finding.Kind.VALUE_NOT_ALLOWED, bean.source(),
-                "listener port " + port.name() + (change.servers().equals(TargetServer.ALL) ? ""
-                        : " on " + change.servers()) + " " + change.text()));
-    }
-
-    List<Change> changes() {
-        if (!port.lookups().containsKey(PortPlan.FACTORY)) {
+    public List<Change> changes() {
+        if (facts.pool(port.lookups().getOrDefault(PortPlan.FACTORY, "")).isEmpty()) {
             return List.of(); // its verdict has a better reason
         }
         Map<String, Set<TargetServer>> found = new LinkedHashMap<>();
@@ -44,7 +38,7 @@ record PortCheck(PortPlan port, BeanBinding bean, ServerResources resources) {
                     found.computeIfAbsent(text, key -> EnumSet.noneOf(TargetServer.class)).add(server));
         }
         return found.entrySet().stream().map(one -> new Change(one.getValue(), bean.source().file(),
-                "has bean " + bean.bean() + " with " + one.getKey() + "; change that and migrate again")).toList();
+                "has bean " + bean.bean() + " with " + one.getKey() + "; change that")).toList();
     }
 
     private List<String> refusals(TargetServer server) {
@@ -52,6 +46,8 @@ record PortCheck(PortPlan port, BeanBinding bean, ServerResources resources) {
         List<String> refusals = new ArrayList<>(texts(AdapterVerdict.ofValues(all)));
         Map<String, String> factory = factory();
         all.putAll(factory);
+        Stream.of("queueName", "topicName").filter(port.activation()::containsKey)
+                .forEach(name -> all.putIfAbsent(name, written(name, port.activation().get(name))));
         boolean topic = port.activation().getOrDefault("destinationType", "").endsWith("Topic");
         refusals.addAll(texts(AdapterVerdict.ofPort(all, topic))); // an activation also checks the bean alone
         all.putAll(port.settings());
@@ -63,8 +59,8 @@ record PortCheck(PortPlan port, BeanBinding bean, ServerResources resources) {
         } else if (port.beans().size() > 1 && !common(bean, server).equals(common(port.beans().get(0), server))) {
             refusals.add("other activation properties than " + port.beans().get(0).bean() + " on the same port");
         }
-        boolean expands = server == TargetServer.WILDFLY && resources.origin.type() == Origin.Type.WILDFLY;
-        if (!expands && resources.origin.type() != Origin.Type.CELL) {
+        boolean expands = server == TargetServer.WILDFLY && origin.type() == Origin.Type.WILDFLY;
+        if (!expands && origin.type() != Origin.Type.CELL) {
             addExpressions(server, refusals);
         }
         if (server == TargetServer.LIBERTY) {
@@ -78,7 +74,7 @@ record PortCheck(PortPlan port, BeanBinding bean, ServerResources resources) {
     }
 
     private Map<String, String> factory() {
-        return resources.factories.properties(port.lookups().get(PortPlan.FACTORY));
+        return facts.pool(port.lookups().get(PortPlan.FACTORY)).orElseThrow().withVariables();
     }
 
     /** An expression does no harm if the adapter accepts its text, and then takes the factory's value instead. */
@@ -128,11 +124,11 @@ record PortCheck(PortPlan port, BeanBinding bean, ServerResources resources) {
 
     /** Returns a value of the binding as the new descriptors have it. */
     private String written(String name, String value) {
-        if (resources.origin.needsFactorysVariable(value)
+        if (origin.needsFactorysVariable(value)
                 && EnvironmentVariable.of(factory().getOrDefault(name, "")).isPresent()) {
             return factory().get(name);
         }
-        return resources.origin.isUnresolved(value) ? value.replace("${", "$_{") : value;
+        return origin.isUnresolved(value) ? value.replace("${", "$_{") : value;
     }
 
     /** Returns what the beans of one port must agree on, without the defaults that descriptors often spell out. */

@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.github.backstop.migration.plan;
+package io.github.backstop.description.verdict;
 
 import io.github.backstop.description.application.Change;
 import io.github.backstop.description.application.JndiNames;
 import io.github.backstop.description.application.ModuleMessaging.Use;
+import io.github.backstop.description.application.Origin;
 import io.github.backstop.description.application.TargetServer;
 import io.github.backstop.description.plan.PoolPlan;
 import java.nio.file.Path;
@@ -21,13 +22,13 @@ import java.util.stream.Stream;
 final class DefaultFactory {
     private static final String LIBERTY_ID = "DefaultJMSConnectionFactory";
 
-    private final ServerResources resources;
+    private final ServerFacts facts;
     /** Liberty's default factory is the one with that id, which the migration keeps. */
     private final Optional<String> onLiberty;
 
-    DefaultFactory(ServerResources resources) {
-        this.resources = resources;
-        onLiberty = resources.origin.liberty().ids().entrySet().stream()
+    DefaultFactory(ServerFacts facts, Origin origin) {
+        this.facts = facts;
+        onLiberty = origin.liberty().ids().entrySet().stream()
                 .filter(id -> id.getValue().equals(LIBERTY_ID)).map(Map.Entry::getKey).findFirst();
     }
 
@@ -56,7 +57,7 @@ final class DefaultFactory {
     private String step(TargetServer server) {
         Optional<PoolPlan> factory = Stream.concat(onLiberty.stream(),
                 Stream.of(JndiNames.SPARE_FACTORY, JndiNames.PAYARA_DEFAULT_FACTORY))
-                .flatMap(name -> resources.factories.all().stream().filter(pool -> pool.jndiName().equals(name)))
+                .flatMap(name -> facts.pool(name).stream())
                 .filter(pool -> pool.jndiName().matches("[\\w./-]+")).findFirst();
         String name = factory.map(PoolPlan::jndiName).orElse("<factory>");
         return switch (server) {

@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.github.backstop.migration.plan;
+package io.github.backstop.description.verdict;
 
 import io.github.backstop.description.application.Change;
 import io.github.backstop.description.application.JndiNames;
 import io.github.backstop.description.application.Namespace;
+import io.github.backstop.description.application.Origin;
 import io.github.backstop.description.application.TargetServer;
 import io.github.backstop.description.plan.DataSourcePlan;
 import io.github.backstop.description.plan.DestinationPlan;
@@ -19,7 +20,7 @@ import java.util.stream.Stream;
  * the script runs, which removes nothing itself, because other applications may use the server's resource. In place of
  * any other, the script creates a name that the server allows.
  */
-final class TakenNames {
+public final class TakenNames {
     private static final String BROKER = "/subsystem=messaging-activemq/server=default/";
     private static final List<Taken> TAKEN = List.of(
             wildFly("ConnectionFactory", BROKER + "connection-factory=InVmConnectionFactory:remove"),
@@ -42,16 +43,17 @@ final class TakenNames {
     }
 
     /** A configuration that stays on its kind of server has freed its names already. */
-    static List<Change> clashes(ServerResources resources, Namespace namespace) {
-        List<String> created = Stream.of(resources.factories.all().stream().map(PoolPlan::jndiName),
-                resources.destinations.all().stream().map(DestinationPlan::jndiName),
-                resources.dataSources.all().stream().map(DataSourcePlan::jndiName)).flatMap(names -> names).toList();
+    public static List<Change> clashes(List<PoolPlan> pools, List<DestinationPlan> destinations,
+                                       List<DataSourcePlan> dataSources, Origin origin, Namespace namespace) {
+        List<String> created = Stream.of(pools.stream().map(PoolPlan::jndiName),
+                destinations.stream().map(DestinationPlan::jndiName),
+                dataSources.stream().map(DataSourcePlan::jndiName)).flatMap(names -> names).toList();
         Stream<Change> taken = TAKEN.stream().filter(one -> created.contains(one.jndiName())).map(one ->
-                change(one.server(), one.jndiName(), "has for a resource of its own; " + one.remedy()));
+                change(one.server(), one.jndiName(), "has for a resource of its own; " + one.remedy()).onServer());
         Stream<Change> refused = created.stream().filter(name -> !name.equals(JndiNames.PAYARA_DEFAULT_FACTORY))
                 .flatMap(name -> Stream.of(TargetServer.values()).flatMap(server -> refusal(server, name).stream()));
         return Stream.concat(taken, refused).filter(change -> namespace.servers().containsAll(change.servers())
-                && resources.origin.others().containsAll(change.servers())).toList();
+                && origin.others().containsAll(change.servers())).toList();
     }
 
     private static Optional<Change> refusal(TargetServer server, String name) {

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.github.backstop.migration.plan;
+package io.github.backstop.description.verdict;
 
 import io.github.backstop.description.application.Change;
 import io.github.backstop.description.application.JndiNames;
@@ -21,43 +21,42 @@ import java.util.stream.Stream;
 
 /** Finds what an application says about messaging and the plan does not account for. */
 final class UnsettledMessaging {
-    private final ServerResources resources;
+    private final ServerFacts facts;
+    private final Origin origin;
     private final Application application;
     private final List<Change> changes = new ArrayList<>();
 
-    private UnsettledMessaging(ServerResources resources, Application application) {
-        this.resources = resources;
+    private UnsettledMessaging(ServerFacts facts, Origin origin, Application application) {
+        this.facts = facts;
+        this.origin = origin;
         this.application = application;
     }
 
     /** Call it when the ports are planned. */
-    static List<Change> of(ServerResources resources, Application application, Map<BeanBinding, PortPlan> ports) {
-        return new UnsettledMessaging(resources, application).find(ports);
+    static List<Change> of(ServerFacts facts, Origin origin, Application application) {
+        return new UnsettledMessaging(facts, origin, application).find();
     }
 
-    private List<Change> find(Map<BeanBinding, PortPlan> ports) {
+    private List<Change> find() {
         List<Use> uses = application.jmsUses().stream()
                 .filter(use -> !application.contents().clientModules().isMainClass(use.file())).toList();
-        changes.addAll(new DefaultFactory(resources).changes(uses));
+        changes.addAll(new DefaultFactory(facts, origin).changes(uses));
         uses.forEach(this::name);
         if (!accountsForAFactory(uses)) {
-            String sessions = resources.origin.isIbmAdapter() ? "" : " (with applicationSessions=WEBSPHERE)";
-            application.contents().factoryLookup().ifPresent(file -> changes.add(new Change(resources.origin.others(),
+            String sessions = origin.isIbmAdapter() ? "" : " (with applicationSessions=WEBSPHERE)";
+            application.contents().factoryLookup().ifPresent(file -> changes.add(new Change(origin.others(),
                     file, "uses a connection factory, but none was found for it; create the factory" + sessions
                     + " and the destinations under the names that it looks up, or pass the configuration that has "
                     + "them")));
         }
-        application.modules().forEach(module -> module.beans().forEach(bean -> properties(bean, ports.get(bean),
+        application.modules().forEach(module -> module.beans().forEach(bean -> properties(bean,
                 module.components().messaging().propertyFiles().getOrDefault(bean.bean(), Map.of()))));
-        resources.ownResources(application).stream().filter(own -> !own.isDataSource()).forEach(resource -> changes.add(
-                new Change(resource.source().file(), "defines " + resource.jndiName() + " for itself, which is not "
-                        + "carried over; define it for the server, and migrate again")));
         changes.addAll(application.contents().unread().alternatives(application.modules().stream()
                 .filter(module -> !module.beans().isEmpty() || jmsReferences(module).findAny().isPresent())
                 .map(ModuleConfig::path).toList()));
         List<BeanBinding> beans = application.modules().stream().flatMap(module -> module.beans().stream()).toList();
-        beans.stream().filter(ports::containsKey).forEach(bean -> expressions(bean, ports.get(bean)));
-        if (resources.origin.type() == Origin.Type.ARCHIVE) {
+        beans.forEach(bean -> facts.port(bean).ifPresent(port -> expressions(bean, port)));
+        if (origin.type() == Origin.Type.ARCHIVE) {
             // a known server has a resource of that very name, or the lack of it is reported
             uses.forEach(use -> expression(use.name(), use.file()));
             beans.forEach(bean -> expression(bean.destination(), bean.source().file()));
@@ -68,18 +67,19 @@ final class UnsettledMessaging {
 
     /** Returns whether the code has a factory in the plan, or names one that other rules judge. */
     private boolean accountsForAFactory(List<Use> uses) {
-        if (resources.origin.type() != Origin.Type.ARCHIVE && !resources.factories.all().isEmpty()) {
+        if (origin.type() != Origin.Type.ARCHIVE && facts.hasPools()) {
             return true; // each factory of a known server keeps its name
         }
         boolean declared = application.modules().stream()
                 .flatMap(module -> module.components().types().values().stream())
                 .anyMatch(type -> type.matches(".*\\.jms\\..*ConnectionFactory"));
         return declared || uses.stream().anyMatch(use -> !isDestination(JndiNames.plain(use.name())))
-                || application.contents().strings().files().keySet().stream().anyMatch(resources.factories::has);
+                || application.contents().strings().files().keySet().stream()
+                        .anyMatch(name -> facts.pool(name).isPresent());
     }
 
     private boolean isDestination(String name) {
-        return name.isEmpty() || resources.destinations.has(name)
+        return name.isEmpty() || facts.hasDestination(name)
                 || application.contents().defined().destination(name).isPresent();
     }
 
@@ -108,38 +108,40 @@ final class UnsettledMessaging {
 
     /** The port's name is only a label. The bean's destinationType counts, because the port's is derived from it. */
     private void expressions(BeanBinding bean, PortPlan port) {
-        Stream.concat(port.activation().values().stream(), Stream.ofNullable(bean.properties().get("destinationType")))
+        Stream.concat(port.activation(bean).values().stream(),
+                        Stream.ofNullable(bean.properties().get("destinationType")))
                 .filter(value -> !value.equals(port.name())).forEach(value -> expression(value, bean.source().file()));
-        if (resources.origin.type() != Origin.Type.CELL && bean.destination().isEmpty()
+        if (origin.type() != Origin.Type.CELL && bean.destination().isEmpty()
                 && bean.properties().getOrDefault("useJNDI", "").contains("${")) {
             // the binding overrides it, so a JNDI name would be taken for a queue's
             changes.add(new Change(bean.source().file(), "has an expression in useJNDI of bean " + bean.bean()
-                    + ", so its port may read the wrong destination; write its value, and migrate again"));
+                    + ", so its port may read the wrong destination; write its value"));
         }
     }
 
     private void expression(String text, Path file) {
-        if (resources.origin.isUnresolved(text)) {
+        if (origin.isUnresolved(text)) {
             changes.add(new Change(file, "uses " + text + ", which the new server would get as literal text; write "
-                    + "the variable's value, and migrate again"));
+                    + "the variable's value"));
         }
     }
 
-    /** {@link Verdicts} checks the names of the server. */
+    /** {@link ApplicationCheck} checks the names of the server. */
     private void name(Use use) {
         String name = use.name();
         if (name.isEmpty()) {
             changes.add(new Change(use.file(), "injects the destination " + use.reference() + " outside an enterprise "
-                    + "bean, where it gets no binding; give it a lookup, and migrate again"));
+                    + "bean, where it gets no binding; give it a lookup"));
         } else if (JndiNames.isScoped(name) && !name.equals(JndiNames.DEFAULT_FACTORY)
-                && !application.contents().defined().has(name) && resources.find(name).isEmpty()) {
+                && !application.contents().defined().has(name) && !facts.isKnown(name)) {
             changes.add(new Change(use.file(), "uses the JMS resource " + name + ", which is not carried over; use a "
-                    + "name of the server such as jms/name, and migrate again"));
+                    + "name of the server such as jms/name"));
         }
     }
 
-    private void properties(BeanBinding bean, PortPlan port, Map<String, Path> files) {
-        for (String name : resources.leftBehind.getOrDefault(bean, List.of())) {
+    private void properties(BeanBinding bean, Map<String, Path> files) {
+        for (String name : facts.leftBehind(bean)) {
+            PortPlan port = facts.port(bean).orElseThrow();
             // the port's object overrides the bean
             boolean reachesAdapter = AdapterVerdict.restricts(name) && bean.properties().get(name)
                     .equals(port.settings().getOrDefault(name, bean.declared().get(name)));
