@@ -45,13 +45,25 @@ record Asadmin(Path program, String host, int port, Map<String, String> environm
     }
 
     ChildProcess.Result attempt(List<String> words, String passwords) throws IOException, InterruptedException {
-        List<String> all = new ArrayList<>(List.of(program.toString(), "--terse=true", "--interactive=false",
-                "--echo=false", "--host", host, "--port", String.valueOf(port)));
+        List<String> all = new ArrayList<>(List.of(program.toString()));
+        all.addAll(options());
         if (!passwords.isEmpty()) {
             all.addAll(List.of("--passwordfile", "-"));
         }
         all.addAll(words);
         return ChildProcess.run(all, environment, Path.of("").toAbsolutePath(), passwords);
+    }
+
+    private List<String> options() {
+        return List.of("--terse=true", "--interactive=false", "--echo=false", "--host", host, "--port",
+                String.valueOf(port));
+    }
+
+    /** Returns whether a call still runs, such as a start that has outlived a killed installation. */
+    boolean isBusy() {
+        String options = String.join(" ", options()) + " ";
+        return ProcessHandle.allProcesses().map(process -> process.info().commandLine().orElse(""))
+                .anyMatch(line -> line.contains(program.getParent() + "/") && line.contains(options));
     }
 
     /**

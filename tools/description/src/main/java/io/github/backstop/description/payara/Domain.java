@@ -26,6 +26,8 @@ record Domain(Path directory, Path installation, Asadmin asadmin) {
     /** Payara reports its start before it has loaded the applications. Until then, this method is on a stack. */
     private static final String BOOTING = "com.sun.enterprise.v3.server.AppServerStartup.start(";
     private static final int CONNECT_MILLIS = 5000;
+    private static final Duration EARLIER_CALL = Duration.ofMinutes(10);
+    private static final int BUSY_MILLIS = 200;
     private static final int POLL_MILLIS = 3000;
 
     static Domain find(ServerLocation location) throws IOException, RefusedException {
@@ -104,6 +106,13 @@ record Domain(Path directory, Path installation, Asadmin asadmin) {
 
     /** Refuses if another domain has this one's admin port, because asadmin would change that domain. */
     boolean isRunning() throws IOException, InterruptedException, RefusedException {
+        long start = System.nanoTime();
+        while (asadmin.isBusy()) {
+            if (System.nanoTime() - start > EARLIER_CALL.toNanos()) {
+                throw new RefusedException("An asadmin of an earlier installation still runs. End it, and try again.");
+            }
+            Thread.sleep(BUSY_MILLIS);
+        }
         try (Socket probe = new Socket()) {
             probe.connect(new InetSocketAddress(asadmin.host(), asadmin.port()), CONNECT_MILLIS);
         } catch (IOException closed) {

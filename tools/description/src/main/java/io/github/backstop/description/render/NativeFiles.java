@@ -4,6 +4,7 @@ package io.github.backstop.description.render;
 import io.github.backstop.description.application.TargetServer;
 import io.github.backstop.description.liberty.LibertyServer;
 import io.github.backstop.description.payara.AsadminCommands;
+import io.github.backstop.description.payara.MicroFiles;
 import io.github.backstop.description.payara.PayaraGroupScript;
 import io.github.backstop.description.plan.DataSourcePlan;
 import io.github.backstop.description.plan.Installation;
@@ -28,6 +29,7 @@ public final class NativeFiles {
         if (plan.namespace().servers().contains(TargetServer.PAYARA)) {
             files.put("payara.sh", AsadminCommands.script(plan));
             files.put(PayaraGroupScript.FILE, PayaraGroupScript.of(plan));
+            files.putAll(MicroFiles.of(plan));
         }
         files.put("wildfly.cli", WildFlyCommands.script(plan));
         files.put("liberty-server.xml", LibertyServer.xml(plan));
