@@ -138,12 +138,20 @@ public class PortControlResource {
             + "cannot, it goes no further and the status is 409.")
     public Message applySettings(@Parameter(required = true) @QueryParam("port") @Accepts(ValueRule.TEXT) String port,
             @Parameter(description = "A name or id from fleet/servers. Default: all servers.") @QueryParam("server")
-            @Accepts(ValueRule.TEXT) String server) {
+            @Accepts(ValueRule.TEXT) String server,
+            @Parameter(description = "server limits it to the server that answers. Default: fleet.")
+            @QueryParam("scope") @Accepts(ValueRule.SCOPE) String scope) {
         if (port == null) {
             throw ParameterCheck.missing("port");
         }
+        if (server != null && scope != null) {
+            throw new InvalidRequestException("%s has no effect beside %s", parameter("scope"), parameter("server"));
+        }
         return new PortAudit(request, port, "apply" + (server == null ? "" : " on " + server)).run(operator -> {
             RollingApply apply = new RollingApply(fleet, port, operator);
+            if (scope != null && !QueryParameters.isFleet(scope)) {
+                return MissingPorts.explaining(fleet, apply::here);
+            }
             return MissingPorts.explaining(fleet, () -> server == null ? apply.everywhere() : apply.on(server.strip()));
         });
     }

@@ -100,6 +100,8 @@ class FleetTest {
                 .contains("on two: The former values were restored.", "Not tried: one.");
         assertThat(onOne.asked).noneMatch(call -> call.startsWith("applySettings"));
         assertThat(two.send("POST /apply-settings?port=lp/orders&server=one")).startsWith("200");
+        assertThat(one.send("POST /apply-settings?port=lp/orders&scope=server")).startsWith("200");
+        assertThat(two.send("POST /apply-settings?port=lp/orders&scope=server")).startsWith("409");
 
         onTwo.refusal = null;
         assertThat(one.send("POST /apply-settings?port=lp/orders")).startsWith("200")

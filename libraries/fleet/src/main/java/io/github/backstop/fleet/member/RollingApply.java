@@ -23,6 +23,10 @@ public record RollingApply(Fleet fleet, String port, String operator) {
                 + fleet.portsOf(Optional.of(server), port).port(port).applySettings(operator);
     }
 
+    public String here() {
+        return port + ": " + fleet.portsOf(Optional.empty(), port).port(port).applySettings(operator);
+    }
+
     /** @throws PortRefusedException at the first server that fails, with what has been done until then */
     public String everywhere() {
         String unreachable = fleet.view(List.of()).problem();
