@@ -19,7 +19,7 @@ enum CommandGroup {
     DEAD_LETTERS("Handle dead letters and queues",
             "dead-letters dead-letter redrive redrive-all redrive-state redrive-cancel queue-work dlq"),
     HISTORY("Read or erase the history", "history erase-history journal"),
-    SETUP("Set up and test", "test-webhook try-masks migrate render overlay install-client completion");
+    SETUP("Set up and test", "test-webhook try-masks migrate render install overlay install-client completion");
 
     private final String heading;
     private final String commands;

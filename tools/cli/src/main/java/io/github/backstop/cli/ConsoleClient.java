@@ -42,6 +42,10 @@ final class ConsoleClient {
         return new ConsoleClient(url, timeout, BEARER + accessToken);
     }
 
+    ConsoleClient withTimeout(Duration other) {
+        return new ConsoleClient(url, other, authorization);
+    }
+
     ConsoleAnswer get(String path, boolean json) throws IOException, InterruptedException {
         return send(request(path, json).GET());
     }

@@ -7,9 +7,10 @@ import io.github.backstop.command.client.Client;
 import io.github.backstop.command.client.Extras;
 import io.github.backstop.command.client.InstallClientCommand;
 import io.github.backstop.command.doctor.DoctorCommand;
+import io.github.backstop.command.install.InstallCommand;
+import io.github.backstop.description.render.RenderCommand;
 import io.github.backstop.dlq.ClientLocale;
 import io.github.backstop.dlq.DlqCommand;
-import io.github.backstop.description.render.RenderCommand;
 import io.github.backstop.migration.MigrateCommand;
 import io.github.backstop.qmgr.QueueManagerCommand;
 import io.github.backstop.ra.builder.OverlayCommand;
@@ -53,7 +54,7 @@ public final class Backstop {
                 .add(HAS_CLIENT ? new DlqCommand() : MissingClientCommand.named("dlq"))
                 .add(new MigrateCommand()).add(new RenderCommand())
                 .add(new OverlayCommand()).add(new InstallClientCommand())
-                .add(new TryMasksCommand())
+                .add(new InstallCommand()).add(new TryMasksCommand())
                 .add(new QueueManagerCommand()).add(new CompletionCommand()).execute(out, err, arguments);
     }
 }

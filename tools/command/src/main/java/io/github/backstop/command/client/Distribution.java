@@ -2,6 +2,7 @@
 package io.github.backstop.command.client;
 
 import java.io.IOException;
+import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -11,6 +12,18 @@ import java.util.stream.Stream;
 
 /** The places of IBM's client in an unpacked distribution. */
 public record Distribution(Path home) {
+
+    /** Returns the one from which this command runs, if any. */
+    public static Optional<Distribution> own() throws IOException {
+        try {
+            Path lib = Path.of(Distribution.class.getProtectionDomain().getCodeSource().getLocation().toURI())
+                    .getParent();
+            boolean unpacked = lib.endsWith("lib") && Files.isDirectory(lib.resolveSibling("deploy"));
+            return unpacked ? Optional.of(new Distribution(lib.getParent())) : Optional.empty();
+        } catch (URISyntaxException e) {
+            throw new IOException(e);
+        }
+    }
 
     Path lib() {
         return home.resolve("lib");

@@ -5,7 +5,6 @@ import io.github.backstop.formats.text.ControlCharacters;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintWriter;
-import java.net.URISyntaxException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -95,7 +94,8 @@ public final class InstallClientCommand implements Callable<Integer> {
     }
 
     private void prepareDistribution(Replacements replacements) throws IOException {
-        Distribution distribution = ownDistribution();
+        Distribution distribution = Distribution.own().orElseThrow(() ->
+                new IOException("this command is not part of a distribution; name the archives with --into"));
         for (Path archive : distribution.adapters()) {
             prepare(archive, replacements);
         }
@@ -126,19 +126,6 @@ public final class InstallClientCommand implements Callable<Integer> {
             throw new IOException(archive + " cannot be rewritten: " + e, e);
         }
         changed.put(archive, jar);
-    }
-
-    private static Distribution ownDistribution() throws IOException {
-        try {
-            Path lib = Path.of(InstallClientCommand.class.getProtectionDomain().getCodeSource().getLocation().toURI())
-                    .getParent();
-            if (lib.endsWith("lib") && Files.isDirectory(lib.resolveSibling("deploy"))) {
-                return new Distribution(lib.getParent());
-            }
-        } catch (URISyntaxException e) {
-            throw new IOException(e);
-        }
-        throw new IOException("this command is not part of a distribution; name the archives with --into");
     }
 
     private void report(PrintWriter out) {

@@ -51,11 +51,15 @@ final class Checksums {
     static String ofTheTeamsCode(List<Path> files) throws IOException {
         Set<String> all = new TreeSet<>();
         for (Path file : files) {
-            if (!file.getFileName().toString().startsWith("backstop")) {
+            if (!isBackstopsJar(file)) {
                 all.add(ofFile(file, name -> name.endsWith(".class"), 0));
             }
         }
         return String.join(",", all);
+    }
+
+    static boolean isBackstopsJar(Path file) {
+        return file.getFileName().toString().matches("backstop-(jdbc|postgresql).*\\.jar");
     }
 
     static String ofText(String text) {

@@ -112,7 +112,7 @@ final class Comparison {
     private void onlyOnServer(ServerObject found) throws IOException {
         Winner winner = Winner.FILE;
         if (earlier(found.id()).isEmpty()) {
-            if (!rules.adoption() || found.kind() != Kind.APPLICATION) {
+            if (!rules.adoption()) {
                 kept.add(Wording.label(found) + ": it is on the server, and not in the file");
                 objects.put(found.id(), found);
                 return;

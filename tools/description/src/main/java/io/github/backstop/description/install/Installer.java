@@ -6,13 +6,9 @@ import io.github.backstop.description.server.Change;
 import io.github.backstop.description.server.Interruption;
 import io.github.backstop.description.server.RefusedException;
 import io.github.backstop.description.server.ServerDriver;
-import io.github.backstop.description.server.ServerObject;
-import io.github.backstop.description.server.ServerObject.Id;
-import io.github.backstop.description.server.ServerObject.Kind;
 import io.github.backstop.description.server.Work;
 import java.io.Closeable;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -52,15 +48,7 @@ public final class Installer {
             InstallRecord record = directory.read();
             Release previous = record.previous().orElseThrow(() ->
                     new RefusedException("This server has no previous installation."));
-            Map<Id, ServerObject> last = Comparison.byId(record.installed().orElse(previous).objects());
-            List<ServerObject> objects = new ArrayList<>(previous.objects());
-            objects.replaceAll(object -> Comparison.isBackstop(object)
-                    ? object.withFiles(last.getOrDefault(object.id(), object).files()) : object);
-            Set<Id> present = Comparison.byId(objects).keySet();
-            // The console tells whether the way back has worked.
-            last.values().stream().filter(object -> object.kind() == Kind.CONSOLE && !present.contains(object.id()))
-                    .forEach(objects::add);
-            run(record, previous.withObjects(objects), Map.of(), true);
+            run(record, previous.withBackstopOf(record.installed().orElse(previous)), Map.of(), true);
         }
     }
 

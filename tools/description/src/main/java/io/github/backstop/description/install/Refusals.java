@@ -72,7 +72,7 @@ final class Refusals {
         if (!conflicts.isEmpty()) {
             lines.add((adoption ? "This server was not set up by install, and differs from the file:"
                     : "The server and the file conflict:") + "\n    " + String.join("\n    ", conflicts)
-                    + "\nWrite the server's values into the file, or replace them with --overwrite.");
+                    + "\nWrite the server's values into the file, or let the file win with --overwrite.");
         }
     }
 

@@ -2,7 +2,13 @@
 package io.github.backstop.description.install;
 
 import io.github.backstop.description.server.ServerObject;
+import io.github.backstop.description.server.ServerObject.Id;
+import io.github.backstop.description.server.ServerObject.Kind;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /**
@@ -16,5 +22,22 @@ public record Release(List<ServerObject> objects, Set<String> ports, Set<Subscri
 
     Release withObjects(List<ServerObject> others) {
         return new Release(others, ports, subscriptions);
+    }
+
+    /** Returns this with the other's adapter, console and data source jars, which work only with each other. */
+    Release withBackstopOf(Release other) {
+        Map<Id, ServerObject> others = Comparison.byId(other.objects);
+        Map<Path, Path> jars = new HashMap<>();
+        other.objects.stream().flatMap(object -> object.files().stream()).filter(Checksums::isBackstopsJar)
+                .forEach(jar -> jars.put(jar.getFileName(), jar));
+        List<ServerObject> all = new ArrayList<>();
+        for (ServerObject object : objects) {
+            ServerObject newer = others.remove(object.id());
+            all.add(object.withFiles(Comparison.isBackstop(object) && newer != null ? newer.files()
+                    : object.files().stream().map(file -> jars.getOrDefault(file.getFileName(), file)).toList()));
+        }
+        // An adopted server may have had no console, and only that tells whether the way back has worked.
+        others.values().stream().filter(object -> object.kind() == Kind.CONSOLE).forEach(all::add);
+        return withObjects(all);
     }
 }

@@ -56,12 +56,11 @@ record Survey(List<ServerObject> objects, boolean running, Map<String, PortState
         return names;
     }
 
-    /** Returns what a server without a record has, as if it had been installed, without the team's others. */
+    /** Returns what a server without a record has, as if it had been installed. */
     Release asInstalled(Release wanted, PortConsole console)
             throws IOException, InterruptedException, RefusedException {
         Map<Id, ServerObject> file = Comparison.byId(wanted.objects());
         List<ServerObject> own = objects.stream()
-                .filter(found -> file.containsKey(found.id()) || found.kind() == Kind.APPLICATION)
                 .map(found -> withoutSecrets(found, file.getOrDefault(found.id(), found.withProperties(Map.of()))))
                 .toList();
         Set<Subscription> subscriptions = new HashSet<>();

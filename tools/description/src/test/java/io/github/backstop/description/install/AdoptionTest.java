@@ -62,12 +62,12 @@ class AdoptionTest {
     }
 
     @Test
-    void anApplicationThatTheFileLacksGoesOnlyOnRequest() throws Exception {
+    void anObjectThatTheFileLacksGoesOnlyOnRequest() throws Exception {
         team.removePort("orders");
         assertThatThrownBy(team::install).hasMessageContainingAll("application orders.jar",
                 "port orders: the server runs it");
         team.install("--overwrite");
-        assertThat(team.server.inForce).containsOnlyKeys("refunds");
+        assertThat(team.server.state()).isEqualTo(team.file);
         assertThat(team.output).anyMatch(line -> line.endsWith("backstop retire orders"));
     }
 

@@ -126,7 +126,11 @@ class InstallerTest {
 
     @Test
     void theWayBackKeepsTheSecretsAndBackstopsRelease() throws Exception {
+        Id wrapper = new Id(Kind.DRIVER, "backstop-jdbc.jar");
+        team.file.put(wrapper, Map.of("content", "wrapper 1"));
+        team.install();
         team.release("orders", "build 2");
+        team.file.put(wrapper, Map.of("content", "wrapper 2"));
         team.file.get(new Id(Kind.ADAPTER, "backstop")).put("content", "adapter 2");
         team.install();
         team.secrets.put("MQ_PASSWORD", "other");
@@ -134,7 +138,7 @@ class InstallerTest {
 
         team.install("--previous");
 
-        assertThat(server.contents.values()).containsExactlyInAnyOrder("adapter 2", "build 1", "build 1");
+        assertThat(server.contents.values()).containsExactlyInAnyOrder("adapter 2", "wrapper 2", "build 1", "build 1");
         assertThat(server.variables).containsEntry("MQ_PASSWORD", "other");
         assertThat(server.interrupted).containsExactly("orders");
     }
