@@ -84,6 +84,13 @@ final class Installation implements AutoCloseable {
         return home;
     }
 
+    /** Its server liberty/usr/servers/production gets nothing but the port. */
+    void installLiberty(int httpPort) {
+        install("liberty");
+        site.write("<server><httpEndpoint id='defaultHttpEndpoint' host='127.0.0.1' httpPort='" + httpPort
+                + "' httpsPort='-1'/></server>", "liberty/usr/servers/production/configDropins/overrides/port.xml");
+    }
+
     /** Also gives the bean the descriptors that it needs there. */
     void installWildFly(int managementPort) throws IOException {
         set("JBOSS_HOME", install("wildfly"));
@@ -208,6 +215,12 @@ final class Installation implements AutoCloseable {
                     .isNotEmpty().allSatisfy(line -> assertThat(Path.of(line.substring(1)))
                             .hasSameBinaryContentAs(current.directory().resolve("deploy/backstop-postgresql.jar")));
         }
+    }
+
+    /** Returns the processes of this test's copy of a server, which detach themselves from the command. */
+    List<ProcessHandle> processesOf(String server) {
+        String home = file(server) + "/";
+        return ProcessHandle.allProcesses().filter(one -> one.info().commandLine().orElse("").contains(home)).toList();
     }
 
     List<String> rows() throws SQLException {

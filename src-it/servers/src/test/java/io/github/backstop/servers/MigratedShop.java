@@ -25,8 +25,12 @@ final class MigratedShop implements AutoCloseable {
     private final CheckedLogins logins;
 
     MigratedShop(String name, Path temporary) throws IOException, SQLException {
+        this(name, temporary, Distribution.ZIP);
+    }
+
+    MigratedShop(String name, Path temporary, Path zip) throws IOException, SQLException {
         logins = new CheckedLogins(temporary);
-        shop = logins.install(name, Distribution.ZIP, password("store"));
+        shop = logins.install(name, zip, password("store"));
         logins.setMqPassword(password("mq"));
         logins.setDatabasePassword(password("db"));
         shop.queues().mqsc(Files.readString(FILES.resolve("old.mqsc")));
@@ -75,17 +79,9 @@ final class MigratedShop implements AutoCloseable {
         shop.queues().mqsc(Files.readString(shop.file(OUTPUT + "/production.mqsc")));
     }
 
-    /** Returns the guide's command for the server. */
-    String script(String server) throws IOException {
-        return shop.page(JourneyContract.PRODUCTION, "A migrated application").stream()
-                .filter(line -> line.contains(OUTPUT + " " + server)).findFirst().orElseThrow();
-    }
-
-    /** Changes the password at the queue manager, and in secrets.env. */
-    void rotateTheMqPassword() throws IOException {
-        logins.setMqPassword(password("new mq"));
-        shop.change(OUTPUT + "/secrets.env", Installation.quoted(password("mq")),
-                Installation.quoted(password("new mq")));
+    /** Returns the command that installs the migrated file with this build. */
+    String install(String arguments) {
+        return "\"$NEW\"/bin/backstop install --file " + OUTPUT + "/backstop.yaml " + arguments;
     }
 
     /** Runs commands in a shell without variables, and returns their output. */

@@ -37,7 +37,7 @@ class PayaraMigratedStopsIT {
             payara.startANewDomain();
             migrated.migrate(profile ? " --profile production" : "");
             migrated.handOverTheMqsc();
-            payara.start(migrated.script("payara"));
+            payara.start(migrated.install("payara"));
 
             for (int stop = 0; stop < STOPS; stop++) {
                 stopUnderLoad(shop);

@@ -9,13 +9,13 @@ import java.nio.file.Files;
 import java.nio.file.StandardOpenOption;
 
 /** Begins with the first port's server running. */
-class WildFlySixStepsIT extends SixStepsContract {
+class WildFlyFourStepsIT extends FourStepsContract {
     private static final String START = "standalone.sh -c standalone-full.xml";
 
     private final int offset = WildFly.freeOffset();
 
     @Override
-    void installTheServer() throws IOException {
+    void prepareTheServer() throws IOException {
         shop.installWildFly(9990 + offset);
         Files.writeString(shop.file("wildfly/bin/standalone.conf"),
                 "\nJAVA_OPTS=\"$JAVA_OPTS -Djboss.socket.binding.port-offset=" + offset + "\"\n",
@@ -26,8 +26,8 @@ class WildFlySixStepsIT extends SixStepsContract {
     }
 
     @Override
-    void runTheScript() throws IOException {
-        runAndCheckSockets(migrated.script("wildfly"), "wildfly");
+    void install() {
+        runAndCheckSockets(migrated.install("wildfly --overwrite"), "wildfly");
         assertThat(shop.file("wildfly/standalone/configuration/standalone-full.xml")).content()
                 .doesNotContain(JourneyContract.SECRET, "sample.jar", "lp/orders");
     }
@@ -35,7 +35,7 @@ class WildFlySixStepsIT extends SixStepsContract {
     @Override
     void restartFromAnEmptyEnvironment() {
         migrated.run("jboss-cli.sh --connect shutdown");
-        await().until(() -> processesOf("wildfly").isEmpty());
+        await().until(() -> shop.processesOf("wildfly").isEmpty());
         shop.freshShell(EMPTY_ENVIRONMENT + START).start().awaitOutput("WFLYSRV0025");
     }
 
@@ -46,6 +46,6 @@ class WildFlySixStepsIT extends SixStepsContract {
 
     @Override
     void endTheServer() {
-        processesOf("wildfly").forEach(ProcessHandle::destroyForcibly);
+        shop.processesOf("wildfly").forEach(ProcessHandle::destroyForcibly);
     }
 }

@@ -21,10 +21,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The production guide's six steps from a cell to a clean check, on one kind of server. */
+/** The production guide's four steps from a cell to a clean check, on one kind of server. */
 @Tag("tools")
 @Timeout(value = 40, unit = TimeUnit.MINUTES) // many starts; each step has a limit of its own
-abstract class SixStepsContract {
+abstract class FourStepsContract {
     /** Only what finds Java, and keeps Payara's H2 on the loopback address. */
     static final String EMPTY_ENVIRONMENT =
             "env -i PATH=\"$PATH\" JAVA_HOME=\"$JAVA_HOME\" JAVA_TOOL_OPTIONS=\"$JAVA_TOOL_OPTIONS\" ";
@@ -36,11 +36,10 @@ abstract class SixStepsContract {
     Installation shop;
     private final List<String> sent = new ArrayList<>();
 
-    /** Takes step 1. The server may have the first port. */
-    abstract void installTheServer() throws Exception;
+    /** The server may have the first port. */
+    abstract void prepareTheServer() throws Exception;
 
-    /** Runs the guide's script. */
-    abstract void runTheScript() throws Exception;
+    abstract void install() throws Exception;
 
     abstract void restartFromAnEmptyEnvironment() throws Exception;
 
@@ -65,25 +64,20 @@ abstract class SixStepsContract {
     }
 
     @Test
-    void sixStepsLeadToACleanCheck() throws Exception {
-        installTheServer();
+    void fourStepsLeadToACleanCheck() throws Exception {
+        prepareTheServer();
         migrated.migrate(PROFILE);
         migrated.handOverTheMqsc();
-        runTheScript();
-        commitAndPassTheCheck();
+        install();
         assertThat(console().run("ports")).as("the trial has gone").doesNotContain("LP.ORDERS");
+        if (console().run("fleet --missing").contains("LP.ORDERS")) {
+            console().run("retire LP.ORDERS");
+        }
+        commitAndPassTheCheck();
 
         restartFromAnEmptyEnvironment();
         commitAndPassTheCheck();
         poisonIsMovedDeletedAndBroughtBack();
-
-        migrated.rotateTheMqPassword();
-        migrated.run("echo 2 > build.txt; jar uf cell/applications/shop.ear/shop.ear build.txt");
-        migrated.migrate(PROFILE);
-        runTheScript();
-        commitAndPassTheCheck();
-
-        aChangedCellReplacesThePorts();
     }
 
     private void poisonIsMovedDeletedAndBroughtBack() throws Exception {
@@ -103,14 +97,6 @@ abstract class SixStepsContract {
             console().run("job-undo " + job);
             assertThat(shop.queues().texts(port.getValue())).containsExactly("poison");
         }
-    }
-
-    private void aChangedCellReplacesThePorts() throws Exception {
-        shop.change("cell/nodes/node1/servers/server1/server.xml", "maxSessions=\"5\"", "maxSessions=\"3\"");
-        migrated.migrate(PROFILE);
-        runTheScript();
-        commitAndPassTheCheck();
-        assertThat(console().run("show OrderPort")).containsPattern("maximumSessions\\W+3");
     }
 
     private void sendToEachBean(String text) {
@@ -145,14 +131,8 @@ abstract class SixStepsContract {
         return shop.console(httpPort());
     }
 
-    /** Returns the Java processes of this test's copy of a server, which detach themselves from the script. */
-    List<ProcessHandle> processesOf(String server) {
-        String home = shop.file(server) + "/";
-        return ProcessHandle.allProcesses().filter(one -> one.info().commandLine().orElse("").contains(home)).toList();
-    }
-
     void runAndCheckSockets(String script, String server) {
         migrated.run(script);
-        assertThat(ListeningSockets.of(processesOf(server))).allMatch(ListeningSockets::isLoopback);
+        assertThat(ListeningSockets.of(shop.processesOf(server))).allMatch(ListeningSockets::isLoopback);
     }
 }

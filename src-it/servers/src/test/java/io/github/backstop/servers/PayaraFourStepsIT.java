@@ -6,21 +6,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 
 /** Begins on the first port's domain. */
-class PayaraSixStepsIT extends SixStepsContract {
+class PayaraFourStepsIT extends FourStepsContract {
     private GuidePayara payara;
 
     @Override
-    void installTheServer() throws IOException {
+    void prepareTheServer() throws IOException {
         payara = new GuidePayara(shop);
         migrated.run("cp \"$NEW\"/deploy/sample.jar deploy");
         payara.makeTheFirstPort();
     }
 
     @Override
-    void runTheScript() throws IOException {
+    void install() {
         String askAtOnce = " && bin/backstop ports --user operator --password-file password --url http://127.0.0.1:"
                 + httpPort() + "/backstop";
-        String script = migrated.script("payara").replaceFirst(" *#.*", "");
+        String script = migrated.install("payara --overwrite");
         assertThat(payara.start(script + askAtOnce)).doesNotContain(JourneyContract.SECRET);
         assertThat(shop.file(GuidePayara.DOMAIN + "/config/domain.xml")).content()
                 .doesNotContain(JourneyContract.SECRET, "${ENV=", "\"sample\"", "lp/orders", "backstopPool");
