@@ -87,6 +87,8 @@ class LibertyCheckIT {
             site.write(OBJECTS.formatted("poisonException='a.B' keep-order='true' RECOVERYinterval='17'", "30m",
                     "cipher='A'", MISSPELT), Liberty.SERVER + "objects.xml");
             ConsoleAccess console = new ConsoleAccess(http, "operator", site.write(PASSWORD, "password"));
+            String corrected = OBJECTS.formatted("profile='none'", "1800", "userName='billing'",
+                    OWN_DEFAULT.formatted(site.directory()) + "%s");
             queues.send("FLUSH", List.of("flush"));
             try (ServerProcess server = new Liberty().launch(site)) {
                 String before = awaitReport(console, report -> report.contains("its last login failed"));
@@ -113,15 +115,20 @@ class LibertyCheckIT {
                     all.assertThat(server.output().lines().filter(line -> line.contains("BSTP0114E"))).isEmpty();
                 });
 
-                site.write(OBJECTS.formatted("profile='none'", "1800", "userName='billing'",
-                        OWN_DEFAULT.formatted(site.directory()) + "<transaction recoverOnStartup='true'/>"),
-                        Liberty.SERVER + "objects.xml");
+                site.write(corrected.formatted(""), Liberty.SERVER + "objects.xml");
                 assertThat(awaitReport(console, report -> report.contains("for 5 ports")
                         && report.contains("data source DefaultDataSource") && !report.contains("ERROR REFUSED")
                         && !report.contains("BEAN_VALUE_OVERRIDDEN") && !report.contains("NOT_DELIVERING")))
-                        .doesNotContain("DATABASE_LOGIN_REFUSED", "PROPERTY_DROPPED", "NO_RECOVERY_AT_START");
+                        .doesNotContain("DATABASE_LOGIN_REFUSED", "PROPERTY_DROPPED");
                 queues.send("IN", List.of("good"));
                 await().until(() -> queues.depth("IN") == 0);
+            }
+
+            // A running Liberty that gets this element restarts the adapter, and does not bind its objects again.
+            site.write(corrected.formatted("<transaction recoverOnStartup='true'/>"), Liberty.SERVER + "objects.xml");
+            try (ServerProcess server = new Liberty().launch(site)) {
+                assertThat(awaitReport(console, report -> report.contains("for 5 ports")))
+                        .doesNotContain("NO_RECOVERY_AT_START");
             }
         }
     }

@@ -38,7 +38,7 @@ public final class RecoveryGaps {
         if (setup.server() == Product.LIBERTY) {
             return Rule.NO_RECOVERY_AT_START.of(SERVER, "Liberty does not recover when it starts, so after a crash an "
                     + "idle server can leave messages and rows locked",
-                    "add recoverOnStartup=\"true\" to the transaction element of server.xml");
+                    "add recoverOnStartup=\"true\" to the transaction element of server.xml, and restart the server");
         }
         return Rule.CRASH_RECOVERY_OFF.of(SERVER, "automatic transaction recovery is off, so a crash during a commit "
                 + "can lose a row whose message is consumed", new ServerCommands(setup).enableRecovery());
