@@ -15,7 +15,7 @@ STARTER = "spring/spring-boot-starter"
 INSTALLING = ["src-it/arquillian", "src-it/wire"]
 STEPS = re.findall(r"^step_([\w-]+)\(", (ROOT / ".ci/run").read_text(encoding="utf-8"), re.MULTILINE)
 GATE = ["production", "slow", "chromium", "arquillian", "billing", "demo", "acceptance", "compatibility", "lint"]
-PART_STEPS = {"spring": ["starter-boot4", "boot", "example"], "versions": ["jdk17", "clients", "clone", "other-user"],
+PART_STEPS = {"spring": ["starter-boot4", "boot", "example"], "versions": ["jdk17", "clients", "other-user"],
               "release": ["reproducible", "restamp", "deploy", "ibm-adapter", "lint-all"]}
 
 
