@@ -18,11 +18,12 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Benchmark 10: ten times the input may take at most fifteen times as long. */
+/** Benchmark 10: ten times the input may take at most fifteen times as long, and for render twelve. */
 public final class InputScaling implements Benchmark {
 
     private static final int FACTOR = 10;
     private static final int ALLOWED_RATIO = 15;
+    private static final int ALLOWED_FOR_RENDER = 12;
     private static final int WARM_UP_ROUNDS = 3;
     private static final String QUEUE = "DEFINE QLOCAL(Q#) BOTHRESH(3) BOQNAME(BACKOUT) DEFPSIST(YES) REPLACE";
     private static final String AUTHORITY = "SET AUTHREC PROFILE(Q#) GROUP('g') OBJTYPE(QUEUE) AUTHADD(GET,PUT,INQ)";
@@ -33,7 +34,10 @@ public final class InputScaling implements Benchmark {
         long nanos(int size, Path scratch) throws IOException;
     }
 
-    private record Input(String name, int size, Task task) {
+    private record Input(String name, int size, Task task, int allowedRatio) {
+        Input(String name, int size, Task task) {
+            this(name, size, task, ALLOWED_RATIO);
+        }
     }
 
     private static final List<Input> INPUTS = List.of(
@@ -46,7 +50,8 @@ public final class InputScaling implements Benchmark {
             new Input("authority records, with a store", 500, script(AUTHORITY, true)),
             new Input("channel rules", 1000, script(RULE, false)),
             new Input("channel rules, with a store", 500, script(RULE, true)),
-            new Input("listener ports to migrate", 300, PortMigration::nanos));
+            new Input("listener ports to migrate", 300, PortMigration::nanos),
+            new Input("listener ports to render", 100, PortRendering::nanos, ALLOWED_FOR_RENDER));
 
     /** Times the script alone: the fixed cost of a start would flatter the ratio. */
     private static Task script(String template, boolean durable) {
@@ -86,7 +91,7 @@ public final class InputScaling implements Benchmark {
             Sample ratio = Sample.paired(large, small, (tenfold, one) -> tenfold / one);
             table.row(input.name(), Integer.toString(input.size()), Sample.of(small).toString(),
                     Sample.of(large).toString(), ratio.toString());
-            section.reach(Reach.atMost(ALLOWED_RATIO, "time for ten times the " + input.name(), ratio, true));
+            section.reach(Reach.atMost(input.allowedRatio(), "time for ten times the " + input.name(), ratio, true));
         }
         return section.table(table);
     }

@@ -84,7 +84,7 @@ public record PortPlan(String name, Map<String, String> settings, Map<String, St
             binding.put("useJNDI", "false");
         }
         // Servers have a specification validated before the port is read. A lookup defers that part.
-        if (lookups.containsKey(FACTORY) && !AdapterVerdict.ofConnection(declared).isEmpty()) {
+        if (lookups.containsKey(FACTORY) && !declared.isEmpty() && !AdapterVerdict.ofConnection(declared).isEmpty()) {
             binding.put(FACTORY, jndi.apply(lookups.get(FACTORY)));
         }
         if (server == TargetServer.LIBERTY) {

@@ -33,16 +33,17 @@ public record PortCheck(PortPlan port, BeanBinding bean, Origin origin, ServerFa
             return List.of(); // its verdict has a better reason
         }
         Map<String, Set<TargetServer>> found = new LinkedHashMap<>();
+        Map<Map<String, String>, List<String>> asked = new HashMap<>(); // most servers give the adapter the same
         for (TargetServer server : TargetServer.values()) {
-            refusals(server).forEach(text ->
+            refusals(server, asked.computeIfAbsent(specification(bean, server), this::ofTheAdapter)).forEach(text ->
                     found.computeIfAbsent(text, key -> EnumSet.noneOf(TargetServer.class)).add(server));
         }
         return found.entrySet().stream().map(one -> new Change(one.getValue(), bean.source().file(),
                 "has bean " + bean.bean() + " with " + one.getKey() + "; change that")).toList();
     }
 
-    private List<String> refusals(TargetServer server) {
-        Map<String, String> all = specification(bean, server);
+    private List<String> ofTheAdapter(Map<String, String> specification) {
+        Map<String, String> all = new HashMap<>(specification);
         List<String> refusals = new ArrayList<>(texts(AdapterVerdict.ofValues(all)));
         Map<String, String> factory = factory();
         all.putAll(factory);
@@ -53,8 +54,16 @@ public record PortCheck(PortPlan port, BeanBinding bean, Origin origin, ServerFa
         all.putAll(port.settings());
         refusals.addAll(texts(AdapterVerdict.ofConnection(all)));
         refusals.addAll(texts(AdapterVerdict.ofPort(all, topic)));
-        refusals.removeAll(texts(AdapterVerdict.ofConnection(factory))); // the factory's own findings
-        if (port.beans().size() > 1 && all.containsKey("clientId")) {
+        if (!refusals.isEmpty()) {
+            refusals.removeAll(texts(AdapterVerdict.ofConnection(factory))); // the factory's own findings
+        }
+        return refusals;
+    }
+
+    private List<String> refusals(TargetServer server, List<String> ofTheAdapter) {
+        List<String> refusals = new ArrayList<>(ofTheAdapter);
+        if (port.beans().size() > 1
+                && (factory().containsKey("clientId") || specification(bean, server).containsKey("clientId"))) {
             refusals.add("a clientId, which the other beans of its port cannot use as well");
         } else if (port.beans().size() > 1 && !common(bean, server).equals(common(port.beans().get(0), server))) {
             refusals.add("other activation properties than " + port.beans().get(0).bean() + " on the same port");
