@@ -11,8 +11,9 @@ public final class ApplicationFrames {
 
     private static final int MAX_FRAMES = 12;
 
-    /** Everything below this frame is delivery, whichever adapter and server it belongs to. */
-    private static final String ENDPOINT = "io.github.backstop.ra.overlay.ObservedEndpoint";
+    /** Everything below a frame of these is delivery, whichever adapter and server it belongs to. */
+    private static final Set<String> DELIVERY = Set.of("io.github.backstop.ra.overlay.BeanCall",
+            "io.github.backstop.ra.overlay.ObservedDelivery", "io.github.backstop.ra.overlay.ObservedEndpoint");
 
     private static final List<String> PLATFORM = List.of("java.", "javax.", "jakarta.", "jdk.", "sun.", "com.sun.",
             "org.glassfish.", "fish.payara.", "org.jboss.", "org.wildfly.", "com.arjuna.", "io.smallrye.",
@@ -34,12 +35,13 @@ public final class ApplicationFrames {
     public static List<String> of(Throwable thrown) {
         List<String> frames = new ArrayList<>();
         for (StackTraceElement frame : thrown.getStackTrace()) {
-            if (frames.isEmpty() || (isApplication(frame.getClassName()) && !frame.getClassName().equals(ENDPOINT))) {
+            boolean delivers = DELIVERY.contains(frame.getClassName());
+            if (frames.isEmpty() || (isApplication(frame.getClassName()) && !delivers)) {
                 // without class loader and module, whose names change with each deployment
                 frames.add(new StackTraceElement(frame.getClassName(), frame.getMethodName(), frame.getFileName(),
                         frame.getLineNumber()).toString());
             }
-            if (frame.getClassName().equals(ENDPOINT)) {
+            if (delivers) {
                 break;
             }
         }

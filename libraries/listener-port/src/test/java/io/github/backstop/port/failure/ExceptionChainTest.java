@@ -16,6 +16,7 @@ class ExceptionChainTest {
     private static final List<String> CONTAINER = List.of("jdk.internal.reflect.NativeMethodAccessorImpl",
             "java.lang.reflect.Method", "io.github.backstop.ejb.DeliveryFailureInterceptor",
             "com.sun.ejb.containers.BaseContainer", "com.acme.OrderBean$$$endpoint1",
+            "io.github.backstop.ra.overlay.BeanCall", "io.github.backstop.ra.overlay.ObservedDelivery",
             "io.github.backstop.ra.overlay.ObservedEndpoint", "com.vendor.WrappedAdapter");
 
     private final Throwable sql = at(new SQLException("duplicate key"), "org.postgresql.core.Executor",
