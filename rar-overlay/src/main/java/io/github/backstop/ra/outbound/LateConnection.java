@@ -15,12 +15,12 @@ record LateConnection(ManagedMqConnection connection) implements Synchronization
 
     static Lease open(BackstopManagedConnectionFactory factory, UserRequest user) throws ResourceException {
         ManagedMqConnection connection = (ManagedMqConnection) factory.createManagedConnection(null, user);
-        if (!factory.transaction().exists()) {
+        if (!factory.pool().transaction().exists()) {
             return new Lease(connection, connection::destroy);
         }
         try {
             connection.physical().beginLocal();
-            factory.registry().registerInterposedSynchronization(new LateConnection(connection));
+            factory.pool().registry().registerInterposedSynchronization(new LateConnection(connection));
             return (Lease) connection.getConnection(null, user);
         } catch (IllegalStateException ended) {
             connection.destroy();

@@ -38,11 +38,11 @@ class SharedSocketTest extends OutboundFixture {
     @EnumSource(names = {"GLOBAL", "LOCAL"})
     void afterALossOnlyConnectionsThatAnswerAreOffered(Mode mode) throws Exception {
         Set<ManagedMqConnection> pool = Set.copyOf(fillPool(mode));
-        managed.noteLoss();
+        managed.pool().noteLoss();
         assertThat(managed.matchManagedConnections(pool, null, null)).isNotNull();
 
         wire.cut();
-        managed.noteLoss();
+        managed.pool().noteLoss();
 
         assertThat(managed.matchManagedConnections(pool, null, null)).isNull();
     }
@@ -54,7 +54,7 @@ class SharedSocketTest extends OutboundFixture {
 
         managed.matchManagedConnections(one, null, null);
         assertThat(queueManager.recorder().calls(Verb.XA_RECOVER)).isEmpty();
-        managed.noteLoss();
+        managed.pool().noteLoss();
         managed.matchManagedConnections(one, null, null);
         managed.matchManagedConnections(one, null, null);
 
