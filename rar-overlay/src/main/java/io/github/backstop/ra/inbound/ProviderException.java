@@ -36,7 +36,7 @@ public final class ProviderException extends Exception implements ConnectProblem
     public ProviderException(String subject, ConnectionSettings connection, Throwable thrown, Optional<Fault> advice) {
         this(advice.filter(known -> !known.remedy().isEmpty())
                 .map(known -> MqFailure.sentence(thrown).between(new Reason(known.text(), subject + ": ").text(), ""))
-                .orElseGet(() -> MqFailure.explained(thrown).between(subject + ": ", "")), thrown,
+                .orElseGet(() -> withAdvice(subject, thrown)), thrown,
                 cannotRead(connection, thrown, advice));
     }
 
@@ -50,7 +50,7 @@ public final class ProviderException extends Exception implements ConnectProblem
 
     /** Returns the loss of a connection. The port's reason keeps to the client's words. */
     static ProviderException ofLoss(MqConnections connections, Throwable thrown, Optional<Fault> advice) {
-        return new ProviderException(MqFailure.explained(thrown).between(connections + ": ", ""), thrown,
+        return new ProviderException(withAdvice(connections, thrown), thrown,
                 cannotRead(connections.settings(), thrown, advice));
     }
 
@@ -122,5 +122,9 @@ public final class ProviderException extends Exception implements ConnectProblem
     @Override
     public String toString() {
         return getMessage();
+    }
+
+    private static Sentence withAdvice(Object subject, Throwable thrown) {
+        return MqFailure.sentence(thrown).between(subject + ": ", MqFailure.loginAdvice(thrown));
     }
 }

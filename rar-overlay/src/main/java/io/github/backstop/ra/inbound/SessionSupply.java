@@ -105,7 +105,7 @@ final class SessionSupply {
             boolean login = RefusedLogins.isRefusal(e);
             pause = login ? RefusedLoginFilter.RETRY : pause; // a port that works must not lock the account
             if (loop.isOpen() && !(login && loop.reports.reconnectForNewSecret())) {
-                InboundLog.FEWER_SESSIONS.log(loop.source().port(), MqFailure.explain(e), open.get(),
+                InboundLog.FEWER_SESSIONS.log(loop.source().port(), MqFailure.advised(e).whole(), open.get(),
                         loop.settings().maximumSessions());
             }
         } catch (Error e) {

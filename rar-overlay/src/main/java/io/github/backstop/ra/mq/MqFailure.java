@@ -88,12 +88,7 @@ public record MqFailure(Kind kind, int reason, String text) {
                         && jms.getErrorCode() != null && NOT_CONNECTED.contains(jms.getErrorCode())));
     }
 
-    /** Returns the text, and for a refused login what to check: the client's own words do not mention a password. */
-    public static String explain(Throwable thrown) {
-        return advised(thrown).whole();
-    }
-
-    /** As {@link #named}, and for a refused login what to check. */
+    /** As {@link #named}, followed by the {@link #loginAdvice}. */
     public static Sentence advised(Throwable thrown) {
         return named(thrown).between("", loginAdvice(thrown));
     }
@@ -108,30 +103,27 @@ public record MqFailure(Kind kind, int reason, String text) {
         String plain = LinkedCauses.chain(thrown).stream().filter(ConnectFailure.class::isInstance).findFirst()
                 .map(own -> ((ConnectFailure) own).sentence().plain() + " (" + describe(reason) + ")")
                 .orElse(describe(reason));
-        return (words.equals(plain) ? Sentence.of(plain)
-                : Sentence.ofFailure(words, thrown.getClass().getName() + ": " + words, plain))
-                .between("", remedy(reason));
-    }
-
-    /** As {@link #explain}, with the client's words in a field of their own. */
-    public static Sentence explained(Throwable thrown) {
-        return sentence(thrown).between("", loginAdvice(thrown));
+        return words.equals(plain) ? Sentence.of(plain + remedy(reason)) : quoting(thrown, reason, plain);
     }
 
     /** Returns the text, with the client's words in a field of their own. */
     public static Sentence sentence(Throwable thrown) {
         int reason = of(thrown).reason;
-        String words = words(thrown, reason);
         String outline = FailureCause.of(thrown).outline();
-        return Sentence.ofFailure(words, thrown.getClass().getName() + ": " + words,
-                reason == 0 ? outline : describe(reason) + " (" + outline + ")").between("", remedy(reason));
+        return quoting(thrown, reason, reason == 0 ? outline : describe(reason) + " (" + outline + ")");
+    }
+
+    private static Sentence quoting(Throwable thrown, int reason, String plain) {
+        String words = words(thrown, reason);
+        return Sentence.ofFailure(words, thrown.getClass().getName() + ": " + words, plain).between("", remedy(reason));
     }
 
     private static String words(Throwable thrown, int reason) {
         return LinkedCauses.appendTo(text(thrown, reason), thrown);
     }
 
-    private static String loginAdvice(Throwable thrown) {
+    /** Returns what follows the text of a refused login, whose own words do not mention a password; or nothing. */
+    public static String loginAdvice(Throwable thrown) {
         if (!isRefusedLogin(thrown)) {
             return "";
         }

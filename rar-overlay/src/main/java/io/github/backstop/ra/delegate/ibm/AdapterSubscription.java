@@ -36,7 +36,7 @@ public final class AdapterSubscription {
             new BacklogGuard(port, new WantedSubscription(wanted.clientId(), wanted.name(), wanted.shared(), terms),
                     last).isConfirmed(connections);
         } catch (JMSException | MQException e) {
-            throw new NoOwnConnectionException(MqFailure.explain(e));
+            throw new NoOwnConnectionException(MqFailure.advised(e).whole());
         }
     }
 }

@@ -172,7 +172,7 @@ public final class OwnConnection {
     NoOwnConnectionException failure(Exception cause) {
         Kind kind = MqFailure.of(cause).isPassing() ? Kind.UNREACHABLE : Kind.REFUSED;
         return new NoOwnConnectionException(MqConnections.isPausedLogin(cause) ? Kind.NOT_ATTEMPTED : kind,
-                queue + " of " + connections + ": " + MqFailure.explain(cause), cause);
+                queue + " of " + connections + ": " + MqFailure.advised(cause).whole(), cause);
     }
 
     String queueManagerId() {

@@ -106,7 +106,7 @@ final class ReaderWatch implements DeliveryObserver, AutoCloseable {
             if (wasConnected) {
                 look();
             } else {
-                stall(MqFailure.explained(e));
+                stall(MqFailure.sentence(e).between("", MqFailure.loginAdvice(e)));
             }
         }
     }

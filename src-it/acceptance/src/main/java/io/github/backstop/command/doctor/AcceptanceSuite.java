@@ -85,7 +85,7 @@ public final class AcceptanceSuite {
                 behind(adapter.get(), scratch);
             }
         } catch (MQException e) {
-            report.require(Finding.error("the remaining probes", Finding.NOT_TRIED + MqFailure.explain(e)
+            report.require(Finding.error("the remaining probes", Finding.NOT_TRIED + MqFailure.advised(e).whole()
                     + (e.getReason() == CMQC.MQRC_UNKNOWN_OBJECT_NAME ? "; apply acceptance.mqsc, which defines "
                             + settings : "")));
         }
