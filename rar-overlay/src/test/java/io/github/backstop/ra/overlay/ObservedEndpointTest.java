@@ -261,7 +261,7 @@ class ObservedEndpointTest {
         try (AdapterLog log = new AdapterLog()) {
             assertThatThrownBy(() -> deliver(FakeMessages.text("ID:1", 1))).isInstanceOf(ResourceException.class);
             assertThat(log.lines()).singleElement().asString().contains("BSTP5052E", "ID:1", "has committed")
-                    .doesNotContain("rolled back").endsWith("BSTP0114E");
+                    .doesNotContain("rolled back").endsWith("stays prepared in the database");
         }
         assertThat(port.snapshot().committed()).isEqualTo(1);
         assertThat(PartialCommits.ofThisServer().total("BSTP5052E")).isEqualTo(counted + 1);
@@ -281,7 +281,7 @@ class ObservedEndpointTest {
         try (AdapterLog log = new AdapterLog()) {
             assertThat(catchThrowable(() -> deliver(FakeMessages.text("ID:1", 1))) == null).isEqualTo(hidden);
             assertThat(log.lines()).singleElement().asString().contains("BSTP5053E", "ID:1", "is not known")
-                    .doesNotContain("rolled back").endsWith("BSTP0114E");
+                    .doesNotContain("rolled back").endsWith("compare the database with the queues");
         }
         assertThat(port.snapshot()).extracting(PortSnapshot::committed, PortSnapshot::rolledBack).containsOnly(0L);
     }
