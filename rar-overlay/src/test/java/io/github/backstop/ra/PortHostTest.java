@@ -15,6 +15,7 @@ import io.github.backstop.ra.server.AdapterLog;
 import io.github.backstop.ra.server.Ports;
 import io.github.backstop.testing.KeptDir;
 import io.github.backstop.testing.Undeclared;
+import io.github.backstop.testing.Waits;
 import jakarta.jms.Connection;
 import jakarta.jms.DeliveryMode;
 import jakarta.jms.JMSContext;
@@ -182,7 +183,7 @@ class PortHostTest {
     void aSessionThatWaitsForAMessageIsNoDeliveryInFlight() throws JMSException {
         host(Map.of("maximumSessions", "3"));
         Semaphore finish = new Semaphore(0);
-        HostedPort port = start(Map.of(), (message, session) -> finish.acquireUninterruptibly());
+        HostedPort port = start(Map.of(), (message, session) -> Waits.holdUninterruptibly(finish::tryAcquire));
         send("one");
         await().until(finish::hasQueuedThreads);
         int active = port.management().getActiveSessions();

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.github.backstop.ra.config.QueueWatchSettings;
 import io.github.backstop.ra.watch.PortWatch;
+import io.github.backstop.testing.Waits;
 import jakarta.resource.spi.BootstrapContext;
 import jakarta.resource.spi.work.WorkManager;
 import java.lang.reflect.Proxy;
@@ -40,7 +41,7 @@ class ServerThreadsTest {
         Class<?>[] types = {BootstrapContext.class, WorkManager.class};
         return (BootstrapContext) Proxy.newProxyInstance(getClass().getClassLoader(), types, (server, method, args) -> {
             if (method.getName().equals("scheduleWork")) {
-                room.acquire();
+                Waits.hold(room::tryAcquire);
             }
             return server;
         });

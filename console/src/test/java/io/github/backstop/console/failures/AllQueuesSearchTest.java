@@ -18,6 +18,7 @@ import io.github.backstop.fleet.queues.Action;
 import io.github.backstop.port.failure.IdSearch;
 import io.github.backstop.qmgr.record.Verb;
 import io.github.backstop.ra.server.Ports;
+import io.github.backstop.testing.Waits;
 import java.nio.file.Files;
 import java.util.HexFormat;
 import java.util.List;
@@ -244,7 +245,7 @@ class AllQueuesSearchTest extends Incident {
         CompletableFuture<Void> released = new CompletableFuture<>();
         activate("ORDERS", "ORDERS", spec -> { }, (message, transaction) -> {
             held.countDown();
-            released.join();
+            Waits.join(released);
         });
         sender.put("ORDERS", Sender.text("ORD-1"));
         try {

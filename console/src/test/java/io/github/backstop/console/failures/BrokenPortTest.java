@@ -13,6 +13,7 @@ import io.github.backstop.fleet.ports.Ports;
 import io.github.backstop.fleet.watch.Watch;
 import io.github.backstop.fleet.watch.WebhookReceiver;
 import io.github.backstop.port.management.ListenerPortMXBean;
+import io.github.backstop.testing.Waits;
 import jakarta.json.JsonObject;
 import jakarta.resource.ResourceException;
 import java.nio.file.Files;
@@ -145,7 +146,7 @@ class BrokenPortTest extends Incident {
     @Test
     void aHungBeanIsAmberWithItsRunningDeliveries() throws Exception {
         failure = body -> {
-            release.join();
+            Waits.join(release);
             return new IllegalStateException("late");
         };
         adapter.setQueueWatchInterval("1"); // the last event comes from a regular poll
@@ -223,7 +224,7 @@ class BrokenPortTest extends Incident {
 
     @Test
     void aPortStartsAndDeliversWhileTheWebhookGivesNoAnswer() throws Exception {
-        chat.beforeAnswer = release::join;
+        chat.beforeAnswer = () -> Waits.join(release);
         fixed = true;
         startedPort("ORDERS", 5);
         watch.start();

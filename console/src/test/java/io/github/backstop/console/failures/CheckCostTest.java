@@ -12,6 +12,7 @@ import io.github.backstop.fleet.journal.SharedPostgres;
 import io.github.backstop.fleet.journal.Sql;
 import io.github.backstop.fleet.member.TestServer;
 import io.github.backstop.fleet.ports.Ports;
+import io.github.backstop.testing.Waits;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -82,7 +83,7 @@ class CheckCostTest extends Incident {
         CompletableFuture<Boolean> released = new CompletableFuture<>();
         mbeans.beforeEach(call -> {
             if (call.port().equals(PORTS.get(0)) && call.what().matches("check|checkPort")) {
-                released.join();
+                Waits.join(released);
             }
         });
         try {

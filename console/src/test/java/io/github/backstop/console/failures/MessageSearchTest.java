@@ -9,6 +9,7 @@ import com.ibm.mq.MQMessage;
 import com.ibm.mq.constants.CMQC;
 import io.github.backstop.console.failures.service.FailureServices;
 import io.github.backstop.fleet.queues.Action;
+import io.github.backstop.testing.Waits;
 import java.lang.reflect.Proxy;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
@@ -165,7 +166,7 @@ class MessageSearchTest extends Incident {
                 new Class<?>[] {MBeanServer.class}, (self, method, arguments) -> {
                     if (Arrays.deepToString(arguments).contains("body=order")) {
                         requested.incrementAndGet();
-                        batches.acquire();
+                        Waits.hold(batches::tryAcquire);
                     }
                     return method.invoke(MBEANS, arguments);
                 });

@@ -24,6 +24,7 @@ import io.github.backstop.fleet.member.TestServer;
 import io.github.backstop.port.management.ListenerPortMXBean;
 import io.github.backstop.port.management.RedriveJobsMXBean;
 import io.github.backstop.ra.server.Ports;
+import io.github.backstop.testing.Waits;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -67,7 +68,7 @@ class SharedJobsTest extends FleetIncident {
 
     private void paceSearch(String operation) throws InterruptedException {
         if (operation.equals("scan") && Thread.currentThread().getName().endsWith("-job")) {
-            searchBatches.acquire();
+            Waits.hold(searchBatches::tryAcquire);
         }
     }
 
@@ -75,7 +76,7 @@ class SharedJobsTest extends FleetIncident {
     private void freeze(String operation) {
         if (operation.equals("transferAll") && transfers.incrementAndGet() == freezeAfter) {
             POSTGRES.cut("two", true);
-            thawed.join();
+            Waits.join(thawed);
         }
     }
 
@@ -270,9 +271,9 @@ class SharedJobsTest extends FleetIncident {
         CompletableFuture<Void> locked = new CompletableFuture<>();
         inBackground(() -> journal.database().exclusively(connection -> {
             locked.complete(null);
-            return thawed.join();
+            return Waits.join(thawed);
         }));
-        locked.join();
+        Waits.join(locked);
 
         CompletableFuture<JobStatus> onTwo = inBackground(() -> resume ? second.jobs().resume(earlier, OPERATOR)
                 : second.jobs().redrive("LP.ORDERS", letters, slowly, OPERATOR));

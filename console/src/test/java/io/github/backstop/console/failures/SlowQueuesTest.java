@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.ibm.mq.MQMessage;
 import io.github.backstop.console.testing.Http;
 import io.github.backstop.fleet.member.TestServer;
+import io.github.backstop.testing.Waits;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.nio.file.Files;
@@ -30,7 +31,7 @@ class SlowQueuesTest extends Incident {
         MBeanServer slow = (MBeanServer) Proxy.newProxyInstance(getClass().getClassLoader(),
                 new Class<?>[] {MBeanServer.class}, (self, method, arguments) -> {
                     if (method.getName().equals("invoke") && arguments[1].equals("open")) {
-                        passes.acquire();
+                        Waits.hold(passes::tryAcquire);
                     }
                     try {
                         return method.invoke(MBEANS, arguments);

@@ -25,6 +25,7 @@ import io.github.backstop.ra.TestTime;
 import io.github.backstop.ra.server.TestBean;
 import io.github.backstop.ra.server.Wire;
 import io.github.backstop.testing.FreePorts;
+import io.github.backstop.testing.Waits;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -133,7 +134,7 @@ abstract class WatchedOrders {
     void process(String body) {
         if (body.equals("hang")) {
             hangs = true;
-            release.join();
+            Waits.join(release);
         } else if (!fixed && !body.equals("good")) {
             throw failure(body);
         }

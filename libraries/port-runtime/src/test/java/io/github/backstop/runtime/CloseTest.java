@@ -10,6 +10,7 @@ import io.github.backstop.port.state.IllegalPortTransitionException;
 import io.github.backstop.port.state.PortState.Kind;
 import io.github.backstop.port.state.StoppedBy;
 import io.github.backstop.runtime.support.PortFixture;
+import io.github.backstop.testing.Waits;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -132,7 +133,7 @@ class CloseTest {
 
     private static void awaitLatch(CountDownLatch latch) {
         try {
-            latch.await();
+            Waits.hold(latch::await);
         } catch (InterruptedException e) {
             throw new IllegalStateException(e);
         }

@@ -64,7 +64,7 @@ class ConcurrentStopTest {
         inAllSessions(session -> {
             Delivery delivery = (Delivery) port.enter();
             delivery.started("ID:" + session, 1, false);
-            allInFlight.await();
+            allInFlight.await(60, TimeUnit.SECONDS);
             delivery.completed(DeliveryOutcome.ROLLED_BACK, null);
             // this session's failure was the stop, or came after it: nothing is let in from here on
             refused.addAndGet(port.enter() instanceof Admission.Refused ? 1 : 0);

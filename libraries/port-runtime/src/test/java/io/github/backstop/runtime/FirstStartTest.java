@@ -7,6 +7,7 @@ import io.github.backstop.port.state.PortState;
 import io.github.backstop.port.state.PortState.Kind;
 import io.github.backstop.port.state.StoppedBy;
 import io.github.backstop.runtime.support.PortFixture;
+import io.github.backstop.testing.Waits;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.Hashtable;
@@ -44,7 +45,7 @@ class FirstStartTest {
 
         @Override
         public Context getInitialContext(Hashtable<?, ?> environment) throws NamingException {
-            released.join();
+            Waits.join(released);
             throw new NamingException("not bound");
         }
     }

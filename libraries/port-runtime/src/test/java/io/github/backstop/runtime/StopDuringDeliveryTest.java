@@ -8,6 +8,7 @@ import io.github.backstop.port.state.PortState;
 import io.github.backstop.port.state.StoppedBy;
 import io.github.backstop.port.verdict.DeliveryOutcome;
 import io.github.backstop.runtime.support.VirtualTime;
+import io.github.backstop.testing.Waits;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
@@ -29,7 +30,7 @@ class StopDuringDeliveryTest {
         @Override
         public void deactivate() throws InterruptedException {
             deactivating.countDown();
-            threadIsBack.await();
+            Waits.hold(threadIsBack::await);
         }
     }).work(work::execute).scheduler(new VirtualTime()).build();
 

@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import io.github.backstop.platform.ActiveMqInternals;
 import io.github.backstop.ra.server.Ports;
 import io.github.backstop.ra.server.TestBean;
+import io.github.backstop.testing.Waits;
 import jakarta.resource.ResourceException;
 import java.io.IOException;
 import java.net.URI;
@@ -26,7 +27,7 @@ import org.junit.jupiter.api.Test;
 
 /** Ports that start and stop at the same time on one adapter of ActiveMQ Classic. */
 class ActiveMqActivationTest extends ActiveMqFixture {
-    private final TestBean bean = TestBean.transacted("waiting", (message, transaction) -> release.join());
+    private final TestBean bean = TestBean.transacted("waiting", (message, transaction) -> Waits.join(release));
 
     @BeforeEach
     void startOnePort() throws Exception {
@@ -90,7 +91,7 @@ class ActiveMqActivationTest extends ActiveMqFixture {
             @Override
             public Transport doConnect(URI location) throws Exception {
                 connecting.complete(null);
-                release.join();
+                Waits.join(release);
                 opened.complete(super.doConnect(location));
                 return opened.join();
             }
@@ -119,7 +120,7 @@ class ActiveMqActivationTest extends ActiveMqFixture {
                     public Object request(Object command) throws IOException {
                         Object answer = next.request(command);
                         if (command instanceof ConsumerInfo consumer && consumer.getDestination().isQueue()) {
-                            stopping.join();
+                            Waits.join(stopping);
                         }
                         return answer;
                     }
@@ -154,7 +155,7 @@ class ActiveMqActivationTest extends ActiveMqFixture {
         server.beforeWorkManager(() -> {
             if (StackWalker.getInstance().walk(frames -> frames.anyMatch(
                     frame -> frame.getClassName().equals(ActiveMQEndpointWorker.class.getName())))) {
-                release.join();
+                Waits.join(release);
             }
         });
     }

@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import io.github.backstop.port.management.ListenerPortMXBean;
 import io.github.backstop.ra.server.Ports;
 import io.github.backstop.ra.server.TestBean;
+import io.github.backstop.testing.Waits;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -20,7 +21,7 @@ class ActiveMqDeliveryTest extends ActiveMqFixture {
 
     @Test
     void aStopWhileTheServerCreatesTheBeanLeavesTheMessage() throws Exception {
-        bean.beforeBegin(release::join);
+        bean.beforeBegin(() -> Waits.join(release));
         activate("port", bean, spec -> { });
         ListenerPortMXBean port = Ports.awaitState("port", "STARTED");
         send("port", List.of("precious"));

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.delegate;
 
+import io.github.backstop.testing.Waits;
 import jakarta.resource.spi.ActivationSpec;
 import jakarta.resource.spi.BootstrapContext;
 import jakarta.resource.spi.ResourceAdapter;
@@ -60,14 +61,14 @@ public class FakeAdapter implements ResourceAdapter {
 
     @Override
     public void endpointActivation(MessageEndpointFactory endpoints, ActivationSpec spec) {
-        network.join();
+        Waits.join(network);
         factory = endpoints;
         active.add((FakeActivationSpec) spec);
     }
 
     @Override
     public void endpointDeactivation(MessageEndpointFactory endpoints, ActivationSpec spec) {
-        network.join();
+        Waits.join(network);
         active.remove(spec);
     }
 

@@ -18,6 +18,7 @@ import io.github.backstop.ra.mq.MqConnections;
 import io.github.backstop.ra.outbound.BackstopManagedConnectionFactory;
 import io.github.backstop.ra.server.TestBean;
 import io.github.backstop.testing.QuickUsers;
+import io.github.backstop.testing.Waits;
 import jakarta.jms.JMSSecurityException;
 import jakarta.resource.spi.ManagedConnection;
 import java.io.IOException;
@@ -176,7 +177,7 @@ class AccountLockTest {
     void aPasswordChangeUnderLoadCostsTwoLoginsForEachMember(Layout wanted) throws Exception {
         arrange(wanted, RIGHT, RIGHT);
         CompletableFuture<Void> busy = new CompletableFuture<>();
-        ListenerPortMXBean port = deploy("a", TestBean.transacted("a", (message, transaction) -> busy.join()));
+        ListenerPortMXBean port = deploy("a", TestBean.transacted("a", (message, transaction) -> Waits.join(busy)));
         List<ManagedConnection> pool = new ArrayList<>();
         try {
             await().until(() -> port.getState().equals("STARTED"));

@@ -10,6 +10,7 @@ import io.github.backstop.qmgr.EmbeddedQueueManager;
 import io.github.backstop.qmgr.Variant;
 import io.github.backstop.ra.server.AdapterLog;
 import io.github.backstop.ra.server.TestBean;
+import io.github.backstop.testing.Waits;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -37,7 +38,7 @@ class ApplyInFlightTest extends AdministeredPort {
     }
 
     private void hold(String... bodies) throws Exception {
-        service.call = mayEnd::acquireUninterruptibly;
+        service.call = () -> Waits.holdUninterruptibly(mayEnd::tryAcquire);
         send(bodies);
         await().until(() -> mayEnd.getQueueLength() == bodies.length);
         service.call = () -> mostAtOnce.accumulateAndGet(port.getActiveSessions(), Math::max);
@@ -109,7 +110,7 @@ class ApplyInFlightTest extends AdministeredPort {
         save(batches + 5);
         port = site.start("port", TestBean.withoutTransaction("local", (message, transaction) -> {
             limitsSeen.add(port.getMaximumRetries());
-            mayEnd.acquireUninterruptibly();
+            Waits.holdUninterruptibly(mayEnd::tryAcquire);
         }), Consumers.NON_ASF.with(spec -> spec.setListenerPortJndi("lp/port")));
         awaitStarted();
         send("1", "2", "3");
@@ -152,7 +153,7 @@ class ApplyInFlightTest extends AdministeredPort {
         String ordered = "drainTimeout=2 keepOrder=true engine=" + engine + " retryFor=";
         start(Source.QUEUE, 0, ordered + 900, spec -> spec.setDirectReceive("false"));
         String[] bodies = Service.numbered("good", 600);
-        service.call = mayEnd::acquireUninterruptibly;
+        service.call = () -> Waits.holdUninterruptibly(mayEnd::tryAcquire);
         send(bodies);
         await().until(mayEnd::hasQueuedThreads);
         save(ordered + 901);

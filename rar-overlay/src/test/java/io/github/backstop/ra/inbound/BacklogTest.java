@@ -12,6 +12,7 @@ import io.github.backstop.ra.server.AdapterLog;
 import io.github.backstop.ra.server.Ports;
 import io.github.backstop.ra.server.TestBean;
 import io.github.backstop.ra.server.Wire;
+import io.github.backstop.testing.Waits;
 import jakarta.jms.Connection;
 import jakarta.jms.Session;
 import java.util.ArrayList;
@@ -102,7 +103,7 @@ class BacklogTest {
         Consumers.put(site, Original.text("marked"));
         CompletableFuture<Void> overtaken = new CompletableFuture<>();
         TestBean bean = bean(true);
-        bean.whenBegun(overtaken::join);
+        bean.whenBegun(() -> Waits.join(overtaken));
         ListenerPortMXBean port = site.start("port", bean, Consumers.MARKING.with(spec -> { }));
         await().until(() -> !bean.transactions().isEmpty());
 
@@ -121,7 +122,7 @@ class BacklogTest {
         site.send("marked");
         Semaphore gets = new Semaphore(0);
         TestBean bean = bean(true);
-        bean.whenBegun(gets::acquireUninterruptibly);
+        bean.whenBegun(() -> Waits.holdUninterruptibly(gets::tryAcquire));
         ListenerPortMXBean port = site.start("port", bean, spec -> spec.setRedeliveryDelay("3600000"));
         await().until(() -> bean.transactions().size() == 1);
         Consumers.put(site, Original.text("urgent").with(fields -> fields.priority = 9));
@@ -160,7 +161,7 @@ class BacklogTest {
         CompletableFuture<Void> stopping = new CompletableFuture<>();
         ListenerPortMXBean port = start(consumer, TestBean.transacted("bean", (message, transaction) -> {
             if (calls.incrementAndGet() > 100) {
-                stopping.join();
+                Waits.join(stopping);
             }
         }));
         await().until(() -> calls.get() == 104);

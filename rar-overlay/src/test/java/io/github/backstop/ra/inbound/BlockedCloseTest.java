@@ -8,6 +8,7 @@ import io.github.backstop.port.management.ListenerPortMXBean;
 import io.github.backstop.ra.server.Ports;
 import io.github.backstop.ra.server.TestBean;
 import io.github.backstop.ra.server.Wire;
+import io.github.backstop.testing.Waits;
 import java.util.concurrent.Semaphore;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -30,7 +31,8 @@ class BlockedCloseTest {
 
     private ListenerPortMXBean startThreeDeliveries(Consumers consumer, int ending) throws Exception {
         site.adapter().setPort(String.valueOf(wire.port()));
-        TestBean bean = TestBean.transacted("bean", (message, transaction) -> mayEnd.acquireUninterruptibly());
+        TestBean bean = TestBean.transacted("bean",
+                (message, transaction) -> Waits.holdUninterruptibly(mayEnd::tryAcquire));
         ListenerPortMXBean port = site.start("port", bean, consumer.with(spec -> {
             spec.setMaximumSessions("3");
             spec.setDrainTimeout("1");

@@ -77,7 +77,7 @@ class BreakLeftoversTest {
                     return phase == 1;
                 }
             };
-            TestBean bean = TestBean.forgetful("bean", (message, transaction) -> allBusy.arriveAndAwaitAdvance());
+            TestBean bean = TestBean.forgetful("bean", (message, transaction) -> Waits.meet(allBusy));
             ListenerPortMXBean port = site.start("port", bean, consumer.with(spec -> {
                 spec.setMaximumSessions(String.valueOf(SESSIONS));
                 spec.setMaximumRetries("-1");

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.github.backstop.ra.server.TestBean;
+import io.github.backstop.testing.Waits;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -95,7 +96,7 @@ class ChangedSettingsTest extends AdministeredPort {
     @ValueSource(strings = {"retryFor=60", "maximumRetries=5"})
     void aSlowDeliveryHoldsUpOnlyItsOwnBean(String settings) throws Exception {
         CompletableFuture<Void> slow = new CompletableFuture<>();
-        service.call = slow::join;
+        service.call = () -> Waits.join(slow);
         start(Source.QUEUE, 0, settings + " drainTimeout=1", spec -> spec.setMessageSelector("color <> 'blue'"));
         TestBean other = TestBean.transacted("other", (message, transaction) -> { });
         site.activate("port", other, spec -> {

@@ -9,6 +9,7 @@ import io.github.backstop.ra.BackstopActivationSpec;
 import io.github.backstop.ra.server.AdapterLog;
 import io.github.backstop.ra.server.Ports;
 import io.github.backstop.ra.server.TestBean;
+import io.github.backstop.testing.Waits;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.HashMap;
@@ -42,9 +43,9 @@ class CoordinatedStopTest {
     private final Map<TestBean, BackstopActivationSpec> specs = new HashMap<>();
     private final CompletableFuture<Void> slowEnds = new CompletableFuture<>();
     private final CompletableFuture<Void> factoryGone = new CompletableFuture<>();
-    private final TestBean slow = TestBean.transacted("shop/Slow", (message, transaction) -> slowEnds.join());
+    private final TestBean slow = TestBean.transacted("shop/Slow", (message, transaction) -> Waits.join(slowEnds));
     private final TestBean fast = TestBean.transacted("shop/Fast", (message, transaction) -> {
-        factoryGone.join();
+        Waits.join(factoryGone);
         throw new IllegalStateException("jms/backstop is not bound");
     });
 

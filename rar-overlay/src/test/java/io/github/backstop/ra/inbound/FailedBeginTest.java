@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import io.github.backstop.port.management.ListenerPortMXBean;
 import io.github.backstop.ra.server.Ports;
 import io.github.backstop.ra.server.TestBean;
+import io.github.backstop.testing.Waits;
 import jakarta.resource.spi.UnavailableException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -103,7 +104,7 @@ class FailedBeginTest {
         CompletableFuture<Void> sent = new CompletableFuture<>();
         bean.beforeBegin(() -> {
             if (broken.compareAndSet(false, true)) {
-                sent.join(); // on a connection that would break, too
+                Waits.join(sent); // on a connection that would break, too
                 site.queueManager().mqsc("STOP CHANNEL('SYSTEM.DEF.SVRCONN') MODE(FORCE) STATUS(INACTIVE)");
             }
         });

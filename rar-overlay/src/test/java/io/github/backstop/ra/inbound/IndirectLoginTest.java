@@ -11,6 +11,7 @@ import io.github.backstop.ra.mq.MqConnections;
 import io.github.backstop.ra.server.AdapterLog;
 import io.github.backstop.ra.server.TestBean;
 import io.github.backstop.ra.server.TestRegistry;
+import io.github.backstop.testing.Waits;
 import jakarta.jms.Connection;
 import jakarta.jms.JMSException;
 import jakarta.jms.Session;
@@ -50,7 +51,7 @@ class IndirectLoginTest extends RefusingSite {
     private TestBean failing(String name, Failure failure) {
         TestBean.Handler handler = (message, transaction) -> {
             if (message.getBody(String.class).equals("bad")) {
-                changed.join();
+                Waits.join(changed);
             }
             switch (failure) {
                 case EXCEPTION, NO_TRANSACTION -> throw new IllegalStateException("no such customer");

@@ -8,6 +8,7 @@ import io.github.backstop.port.management.ListenerPortMXBean;
 import io.github.backstop.ra.BackstopActivationSpec;
 import io.github.backstop.ra.server.Ports;
 import io.github.backstop.ra.server.TestBean;
+import io.github.backstop.testing.Waits;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
@@ -23,7 +24,7 @@ class LateDeliveryTest {
     private final CompletableFuture<Void> slow = new CompletableFuture<>();
     private final TestBean bean = TestBean.transacted("bean", (message, transaction) -> {
         if (message.getBody(String.class).equals("first") && !message.getJMSRedelivered()) {
-            slow.join();
+            Waits.join(slow);
             transaction.setRollbackOnly();
         }
     });

@@ -9,6 +9,7 @@ import io.github.backstop.port.management.ListenerPortMXBean;
 import io.github.backstop.ra.BackstopActivationSpec;
 import io.github.backstop.ra.server.Ports;
 import io.github.backstop.ra.server.TestBean;
+import io.github.backstop.testing.Waits;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.Consumer;
@@ -177,7 +178,7 @@ class NonAsfDeliveryTest {
         TestBean bean = TestBean.transacted("bean", (message, transaction) -> { });
         bean.whenBegun(() -> {
             begun.countDown();
-            mayWait.join();
+            Waits.join(mayWait);
         });
         ListenerPortMXBean port = site.start("nonasf", bean, waiting(spec -> spec.setDrainTimeout("0")));
         begun.await();

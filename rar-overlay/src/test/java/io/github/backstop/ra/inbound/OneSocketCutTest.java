@@ -11,6 +11,7 @@ import io.github.backstop.qmgr.record.Recorder;
 import io.github.backstop.qmgr.record.Verb;
 import io.github.backstop.ra.server.TestBean;
 import io.github.backstop.ra.server.Wire;
+import io.github.backstop.testing.Waits;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -33,7 +34,7 @@ class OneSocketCutTest {
             CompletableFuture<Void> cut = new CompletableFuture<>();
             TestBean bean = TestBean.transacted("bean", (message, transaction) -> transaction.whenOver(outcome -> {
                 committed.complete(outcome);
-                cut.join();
+                Waits.join(cut);
             }));
             site.start(owner, bean, spec -> {
                 spec.setEngine("IBM");
@@ -65,7 +66,7 @@ class OneSocketCutTest {
                 if (xa) {
                     transaction.skipRollbackAfterFailedEnd();
                 }
-                cut.join();
+                Waits.join(cut);
             };
             TestBean bean = xa ? TestBean.transacted("bean", waiting) : TestBean.withoutTransaction("bean", waiting);
             site.start("port", bean, consumer.with(spec -> {

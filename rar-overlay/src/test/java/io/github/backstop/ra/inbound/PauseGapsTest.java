@@ -20,6 +20,7 @@ import io.github.backstop.ra.mq.MqConnections;
 import io.github.backstop.ra.server.AdapterLog;
 import io.github.backstop.ra.server.Ports;
 import io.github.backstop.ra.server.TestBean;
+import io.github.backstop.testing.Waits;
 import jakarta.jms.JMSException;
 import java.util.ArrayList;
 import java.util.List;
@@ -151,7 +152,7 @@ class PauseGapsTest {
         ListenerPortMXBean port = site.activate("port", bean, detecting());
         Service.failAttempts(port, 0);
         Semaphore fail = new Semaphore(0);
-        service.call = fail::acquireUninterruptibly;
+        service.call = () -> Waits.holdUninterruptibly(fail::tryAcquire);
         port.tryNow("test");
         await().until(fail::hasQueuedThreads);
 

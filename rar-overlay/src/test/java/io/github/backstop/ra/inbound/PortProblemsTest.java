@@ -10,6 +10,7 @@ import io.github.backstop.qmgr.EndMode;
 import io.github.backstop.ra.server.Ports;
 import io.github.backstop.ra.server.TestBean;
 import io.github.backstop.ra.server.Wire;
+import io.github.backstop.testing.Waits;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -64,7 +65,7 @@ class PortProblemsTest {
     void transactionTimeoutsStopThePortAlthoughTheBeanNeverReturns(Consumers consumer) throws Exception {
         TestBean bean = TestBean.transacted("bean", (message, transaction) -> {
             transaction.timeOut();
-            unblock.join();
+            Waits.join(unblock);
         });
         ListenerPortMXBean port = site.start("port", bean, consumer.with(spec -> {
             spec.setMaximumRetries("2");
@@ -148,7 +149,7 @@ class PortProblemsTest {
                 new Class<?>[] {XAResource.class}, (self, method, arguments) -> {
                     if (method.getName().equals("prepare")) {
                         prepared.complete(null);
-                        unblock.join();
+                        Waits.join(unblock);
                     }
                     return XAResource.XA_OK;
                 });

@@ -12,6 +12,7 @@ import io.github.backstop.ra.BackstopActivationSpec;
 import io.github.backstop.ra.server.Group;
 import io.github.backstop.ra.server.TestBean;
 import io.github.backstop.testing.KeptDir;
+import io.github.backstop.testing.Waits;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
@@ -46,7 +47,7 @@ class ReadAllMembersTest {
         } else if (message.getBody(String.class).equals("bad")) {
             throw new IllegalStateException("no such customer");
         } else if (message.getBody(String.class).equals("slow")) {
-            slowDelivery.join();
+            Waits.join(slowDelivery);
         }
     });
     private Group group;

@@ -10,6 +10,7 @@ import io.github.backstop.ra.config.ConnectionSettings;
 import io.github.backstop.ra.mq.MqConnections;
 import io.github.backstop.ra.server.AdapterLog;
 import io.github.backstop.ra.server.TestBean;
+import io.github.backstop.testing.Waits;
 import jakarta.jms.Connection;
 import jakarta.jms.JMSException;
 import jakarta.jms.JMSSecurityException;
@@ -183,7 +184,7 @@ class RefusedLoginFilterTest extends RefusingSite {
     void aBusyPortDeliversEachMessageOnce(String sessions) throws Exception {
         site.adapter().setPassword("secret");
         CompletableFuture<Void> refused = new CompletableFuture<>();
-        TestBean bean = TestBean.transacted("a", (message, transaction) -> refused.join());
+        TestBean bean = TestBean.transacted("a", (message, transaction) -> Waits.join(refused));
         start("a", bean, sessions);
         List<String> sent = new ArrayList<>();
         try {
@@ -263,7 +264,8 @@ class RefusedLoginFilterTest extends RefusingSite {
     void anIdleSessionIsKeptIfItsReplacementWouldBeRefused(Consumers consumer) throws Exception {
         site.adapter().setPassword("secret");
         CompletableFuture<Void> changed = new CompletableFuture<>();
-        ListenerPortMXBean port = site.start("a", TestBean.transacted("a", (message, transaction) -> changed.join()),
+        ListenerPortMXBean port = site.start("a",
+                TestBean.transacted("a", (message, transaction) -> Waits.join(changed)),
                 consumer.with(spec -> spec.setPoolTimeout("100")));
         try {
             site.send("first");

@@ -11,6 +11,7 @@ import io.github.backstop.qmgr.record.Verb;
 import io.github.backstop.ra.BackstopActivationSpec;
 import io.github.backstop.ra.server.Ports;
 import io.github.backstop.ra.server.Wire;
+import io.github.backstop.testing.Waits;
 import java.nio.ByteBuffer;
 import java.util.TreeMap;
 import java.util.concurrent.Phaser;
@@ -147,7 +148,7 @@ class RetryCostTest {
         Phaser allBusy = new Phaser(SESSIONS);
         service.call = () -> {
             if (allBusy.getPhase() < 2) {
-                allBusy.arriveAndAwaitAdvance();
+                Waits.meet(allBusy);
             }
         };
     }

@@ -8,6 +8,7 @@ import io.github.backstop.port.management.ListenerPortMXBean;
 import io.github.backstop.port.management.OpenWaitingMessage;
 import io.github.backstop.ra.server.Ports;
 import io.github.backstop.ra.server.TestBean;
+import io.github.backstop.testing.Waits;
 import jakarta.resource.ResourceException;
 import java.time.Duration;
 import java.util.Collections;
@@ -66,7 +67,7 @@ class RetryFairnessTest {
     @Test
     void goodMessagesBehindABadBatchNeedNoPause() throws Exception {
         ListenerPortMXBean port = start(service.bean("port"), 4, HOUR, "");
-        service.call = unblock::join;
+        service.call = () -> Waits.join(unblock);
         site.send(Service.numbered("bad", 420));
         site.send(Service.numbered("free", 3));
         site.time().stop();
@@ -116,7 +117,7 @@ class RetryFairnessTest {
                 timeoutsBeforeSuccess.complete(timeouts.get());
                 return;
             } else if (timeouts.incrementAndGet() == 12) {
-                unblock.join();
+                Waits.join(unblock);
             }
             site.time().skip(TIMEOUT);
             throw Service.UNKNOWN;
@@ -146,7 +147,7 @@ class RetryFairnessTest {
                 throw Service.UNKNOWN;
             } else if (body.startsWith("slow")) {
                 slowRetries.incrementAndGet();
-                unblock.join();
+                Waits.join(unblock);
             }
         }), 4, HOUR, "");
         site.send("lock");
@@ -168,7 +169,7 @@ class RetryFairnessTest {
     void newMessagesKeepTheirShareWhileRetriesSucceed() throws Exception {
         TestBean bean = TestBean.transacted("port", (message, transaction) -> {
             if (message.getJMSRedelivered()) {
-                unblock.join();
+                Waits.join(unblock);
             } else if (message.getBody(String.class).startsWith("r")) {
                 throw Service.UNKNOWN;
             }
@@ -193,7 +194,7 @@ class RetryFairnessTest {
                 site.time().skip(Duration.ofSeconds(60));
                 throw Service.UNKNOWN;
             }
-            unblock.join();
+            Waits.join(unblock);
         });
         ListenerPortMXBean port = start(bean, 1, SHORT, "");
         site.time().stop();

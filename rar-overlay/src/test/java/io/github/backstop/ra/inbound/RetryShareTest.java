@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.github.backstop.port.management.ListenerPortMXBean;
 import io.github.backstop.ra.server.TestBean;
+import io.github.backstop.testing.Waits;
 import jakarta.resource.ResourceException;
 import java.time.Duration;
 import java.util.Collections;
@@ -51,7 +52,7 @@ class RetryShareTest {
         ListenerPortMXBean port = start(TestBean.transacted("bean", (message, transaction) -> {
             if (message.getJMSRedelivered()) {
                 retries.incrementAndGet();
-                unblock.join();
+                Waits.join(unblock);
             } else if (message.getBody(String.class).startsWith("slow")) {
                 throw Service.UNKNOWN;
             }
@@ -90,7 +91,7 @@ class RetryShareTest {
 
     @Test
     void afterALostConnectionAMessageWaitsUntilTheBeanHasReturned() throws Exception {
-        TestBean bean = TestBean.transacted("bean", (message, transaction) -> unblock.join());
+        TestBean bean = TestBean.transacted("bean", (message, transaction) -> Waits.join(unblock));
         ListenerPortMXBean port = site.start("port", bean, spec -> {
             spec.setRetryFor("900");
             spec.setMaximumSessions("3");
@@ -113,7 +114,7 @@ class RetryShareTest {
         TestBean bean = TestBean.transacted("bean", (message, transaction) -> {
             if (message.getBody(String.class).equals("hangs")) {
                 transaction.timeOut();
-                unblock.join();
+                Waits.join(unblock);
             }
         });
         ListenerPortMXBean port = start(bean, 3, "");

@@ -11,6 +11,7 @@ import io.github.backstop.ra.server.AdapterLog;
 import io.github.backstop.ra.server.TestBean;
 import io.github.backstop.ra.server.TestNaming;
 import io.github.backstop.ra.server.Wire;
+import io.github.backstop.testing.Waits;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -64,7 +65,7 @@ class SharedThreadsTest {
 
         anotherPortStartsAndDelivers();
 
-        broken.beforeBegin(probeEnds::join);
+        broken.beforeBegin(() -> Waits.join(probeEnds));
         try {
             await().until(() -> probeEnds.getNumberOfDependents() == 1);
             assertThat(threads.getQueueLength()).as("sessions that want a thread beside the probe").isZero();

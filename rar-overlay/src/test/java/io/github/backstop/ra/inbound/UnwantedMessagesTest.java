@@ -9,6 +9,7 @@ import io.github.backstop.ra.BackstopActivationSpec;
 import io.github.backstop.ra.BackstopResourceAdapter;
 import io.github.backstop.ra.server.Ports;
 import io.github.backstop.ra.server.TestBean;
+import io.github.backstop.testing.Waits;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -50,7 +51,7 @@ class UnwantedMessagesTest {
         site = new Site(QUEUES);
         TestBean red = TestBean.transacted("red", DONE);
         CompletableFuture<Void> mayGoOn = new CompletableFuture<>();
-        TestBean blue = TestBean.transacted("blue", (message, transaction) -> mayGoOn.join());
+        TestBean blue = TestBean.transacted("blue", (message, transaction) -> Waits.join(mayGoOn));
         start("blue", blue, spec -> { });
         ListenerPortMXBean port = start("red", red, UnwantedMessagesTest::removes);
         assertThat(port.getEngineReason()).contains("messageRetention=false (activation spec)");
@@ -99,7 +100,7 @@ class UnwantedMessagesTest {
             throws Exception {
         site = new Site(QUEUES + "\nDEFINE QALIAS(ALIAS) TARGET(Q1)");
         CompletableFuture<Void> mayGoOn = new CompletableFuture<>();
-        TestBean blue = TestBean.transacted("blue", (message, transaction) -> mayGoOn.join());
+        TestBean blue = TestBean.transacted("blue", (message, transaction) -> Waits.join(mayGoOn));
         start("blue", blue, way);
         ListenerPortMXBean port = start("red", TestBean.transacted("red", DONE), UnwantedMessagesTest::removes);
         site.sendColored("blue", "blue", "green");

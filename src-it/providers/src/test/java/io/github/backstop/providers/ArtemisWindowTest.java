@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.github.backstop.port.management.ListenerPortMXBean;
 import io.github.backstop.ra.server.TestBean;
+import io.github.backstop.testing.Waits;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -24,7 +25,7 @@ class ArtemisWindowTest extends ArtemisSite {
 
     private final CompletableFuture<Void> sent = new CompletableFuture<>();
     private final TestBean bean = TestBean.forgetful("ORDERS", (message, transaction) -> {
-        sent.join();
+        Waits.join(sent);
         if (message.getStringProperty(Sample.LABEL).equals("poison")) {
             throw new IllegalStateException("no stock");
         }

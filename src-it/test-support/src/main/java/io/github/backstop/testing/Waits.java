@@ -2,6 +2,12 @@
 package io.github.backstop.testing;
 
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Phaser;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import org.awaitility.Awaitility;
 import org.junit.platform.launcher.TestExecutionListener;
 import org.junit.platform.launcher.TestPlan;
@@ -14,6 +20,15 @@ import org.junit.platform.launcher.TestPlan;
  */
 public final class Waits {
     private static final long LIMIT_SECONDS = 60;
+    /** The test may wait for several things meanwhile, and should be the one that fails first. */
+    private static final int WAITS_IN_A_HOLD = 3;
+
+    private static volatile Duration longestHold = Duration.ofSeconds(WAITS_IN_A_HOLD * LIMIT_SECONDS);
+
+    /** As {@code CountDownLatch::await} or {@code Semaphore::tryAcquire}. */
+    public interface TimedWait {
+        boolean succeedsWithin(long time, TimeUnit unit) throws InterruptedException;
+    }
 
     private Waits() {
     }
@@ -23,7 +38,68 @@ public final class Waits {
         setDefaults(LIMIT_SECONDS);
     }
 
+    /**
+     * Holds a bean or a listener until the test lets it go. Without a limit, a test that fails before that would hang
+     * when it stops the port.
+     */
+    public static void hold(TimedWait wait) throws InterruptedException {
+        holdUntil(System.nanoTime() + longestHold.toNanos(), wait);
+    }
+
+    /** As {@link #hold}, and keeps an interrupt for later. */
+    public static void holdUninterruptibly(TimedWait wait) {
+        long deadline = System.nanoTime() + longestHold.toNanos();
+        boolean interrupted = false;
+        try {
+            while (true) {
+                try {
+                    holdUntil(deadline, wait);
+                    return;
+                } catch (InterruptedException e) {
+                    interrupted = true;
+                }
+            }
+        } finally {
+            if (interrupted) {
+                Thread.currentThread().interrupt();
+            }
+        }
+    }
+
+    /** As {@link CompletableFuture#join}, with the limit of {@link #hold}. */
+    public static <T> T join(CompletableFuture<T> future) {
+        holdUninterruptibly((time, unit) -> {
+            try {
+                future.get(time, unit);
+                return true;
+            } catch (ExecutionException | TimeoutException e) {
+                return future.isDone();
+            }
+        });
+        return future.join();
+    }
+
+    /** As {@link Phaser#arriveAndAwaitAdvance}, with the limit of {@link #hold}. */
+    public static void meet(Phaser phaser) {
+        int phase = phaser.arrive();
+        holdUninterruptibly((time, unit) -> {
+            try {
+                phaser.awaitAdvanceInterruptibly(phase, time, unit);
+                return true;
+            } catch (TimeoutException e) {
+                return false;
+            }
+        });
+    }
+
+    private static void holdUntil(long deadline, TimedWait wait) throws InterruptedException {
+        if (!wait.succeedsWithin(deadline - System.nanoTime(), TimeUnit.NANOSECONDS)) {
+            throw new AssertionError("the test has not let this thread go on within " + longestHold);
+        }
+    }
+
     private static void setDefaults(long limitSeconds) {
+        longestHold = Duration.ofSeconds(WAITS_IN_A_HOLD * limitSeconds);
         Awaitility.setDefaultTimeout(Duration.ofSeconds(limitSeconds));
         Awaitility.setDefaultPollDelay(Duration.ZERO);
         // Most waits are short, and a long one must leave the processors to the work that it waits for.

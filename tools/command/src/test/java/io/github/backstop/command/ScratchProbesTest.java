@@ -11,6 +11,7 @@ import io.github.backstop.qmgr.Variant;
 import io.github.backstop.qmgr.wire.SegmentType;
 import io.github.backstop.qmgr.wire.XaHeader;
 import io.github.backstop.testing.FreePorts;
+import io.github.backstop.testing.Waits;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -261,7 +262,7 @@ class ScratchProbesTest {
             if (frame.is(SegmentType.MQPUT1) || frame.is(SegmentType.MQDISC)) {
                 silent.set(frame.is(SegmentType.MQPUT1));
             } else if (frame.is(SegmentType.MQCONN) && silent.get()) {
-                over.join();
+                Waits.join(over);
             }
         })) {
             CommandRun run = doctor(relay, "--property=addressTimeout=5 --property=shareConvAllowed=false "

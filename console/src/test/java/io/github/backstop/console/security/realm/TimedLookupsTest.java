@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.awaitility.Awaitility.await;
 
+import io.github.backstop.testing.Waits;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -17,7 +18,7 @@ class TimedLookupsTest {
     void aStoreThatHangsHoldsNoRequestAndFewThreads() {
         TimedLookups lookups = new TimedLookups(Duration.ofMillis(20));
         CompletableFuture<Optional<List<String>>> answer = new CompletableFuture<>();
-        UserStore hanging = user -> answer.join();
+        UserStore hanging = user -> Waits.join(answer);
         try {
             for (int i = 0; i <= TimedLookups.MAX_THREADS; i++) {
                 assertThatExceptionOfType(RealmUnavailableException.class)

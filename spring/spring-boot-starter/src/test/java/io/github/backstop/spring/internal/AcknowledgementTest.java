@@ -96,7 +96,7 @@ class AcknowledgementTest {
                 for (String step : steps.split(" ")) {
                     switch (step) {
                         case "acknowledge" -> message.acknowledge();
-                        case "receive" -> fetched = consumer.receive();
+                        case "receive" -> fetched = consumer.receive(60_000);
                         case "confirm" -> fetched.acknowledge();
                         case "recover" -> session.recover();
                         default -> producer.send(session.createTextMessage(String.valueOf(number++)));

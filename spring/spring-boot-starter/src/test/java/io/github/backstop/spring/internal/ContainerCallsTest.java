@@ -11,6 +11,7 @@ import com.ibm.msg.client.jakarta.wmq.WMQConstants;
 import io.github.backstop.ra.server.Ports;
 import io.github.backstop.ra.server.Wire;
 import io.github.backstop.testing.Undeclared;
+import io.github.backstop.testing.Waits;
 import jakarta.jms.Connection;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
@@ -105,7 +106,7 @@ class ContainerCallsTest {
     @Test
     void theConcurrencyChangesWhileTheListenerRuns() throws JMSException {
         Simple application = start();
-        application.work = text -> finish.acquireUninterruptibly();
+        application.work = text -> Waits.holdUninterruptibly(finish::tryAcquire);
         site.send("ORDERS", "1", "2", "3", "4", "5");
         await().until(finish::hasQueuedThreads);
         site.container("orders").setConcurrency("4-4");
@@ -167,7 +168,7 @@ class ContainerCallsTest {
             if (message.getText().equals("send")) {
                 session.createProducer(session.createQueue("ORDERS.OUT")).send(message);
             } else {
-                session.createConsumer(session.createQueue("ORDERS.BOQ")).receive();
+                session.createConsumer(session.createQueue("ORDERS.BOQ")).receive(60_000);
             }
             throw new IllegalStateException("malformed");
         });
@@ -237,7 +238,7 @@ class ContainerCallsTest {
     @Test
     void theCallbackOfAStopComesAfterADeliveryThatOutlastsTheDrain() {
         properties.put("backstop.drain-timeout", "1");
-        start().work = text -> finish.acquireUninterruptibly();
+        start().work = text -> Waits.holdUninterruptibly(finish::tryAcquire);
         site.send("ORDERS", "1");
         await().until(finish::hasQueuedThreads);
         CompletableFuture<Boolean> replied = new CompletableFuture<>();
@@ -252,7 +253,7 @@ class ContainerCallsTest {
     void afterARestartDuringADeliveryTheContainerIsRunningAndCanBeStopped() {
         properties.put("concurrency", "2-2");
         Simple application = start();
-        application.work = text -> finish.acquireUninterruptibly();
+        application.work = text -> Waits.holdUninterruptibly(finish::tryAcquire);
         site.send("ORDERS", "1");
         await().until(finish::hasQueuedThreads);
         DefaultMessageListenerContainer container = site.container("orders");
@@ -275,7 +276,7 @@ class ContainerCallsTest {
 
     @Test
     void aStoppedContainerCountsAConsumerUntilItsListenerHasReturned() {
-        start().work = text -> finish.acquireUninterruptibly();
+        start().work = text -> Waits.holdUninterruptibly(finish::tryAcquire);
         site.send("ORDERS", "1");
         DefaultMessageListenerContainer container = site.container("orders");
         await().until(() -> finish.hasQueuedThreads() && container.getActiveConsumerCount() == 1);
@@ -293,7 +294,7 @@ class ContainerCallsTest {
         AtomicBoolean interrupted = new AtomicBoolean();
         start().work = text -> {
             try {
-                finish.acquire();
+                Waits.hold(finish::tryAcquire);
             } catch (InterruptedException e) {
                 interrupted.set(true);
                 throw new IllegalStateException("Secret");

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.github.backstop.testing.FreePorts;
+import io.github.backstop.testing.Waits;
 import jakarta.jms.ConnectionFactory;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -62,7 +63,7 @@ class EndOfJvmTest {
             DefaultMessageListenerContainer container = (DefaultMessageListenerContainer) application
                     .getBean(JmsListenerEndpointRegistry.class).getListenerContainer("orders");
             container.start();
-            delivered.join();
+            Waits.join(delivered);
             container.stop();
             container.shutdown();
             System.out.println("main has returned");

@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import com.sun.net.httpserver.HttpServer;
 import io.github.backstop.ra.server.Ports;
 import io.github.backstop.ra.server.Wire;
+import io.github.backstop.testing.Waits;
 import jakarta.jms.JMSException;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -220,7 +221,7 @@ class FailuresTest {
         properties.compute(StarterProperties.HEALTH_DOWN, (name, none) -> down);
         site.start(properties, Simple.class);
         Semaphore finish = new Semaphore(0);
-        application().work = text -> finish.acquireUninterruptibly();
+        application().work = text -> Waits.holdUninterruptibly(finish::tryAcquire);
         site.send("ORDERS", "1");
         await().until(() -> Ports.port("orders").isStalled());
         String health = new PortsHealth(site.application.getBean(ListenerPorts.class))
@@ -278,7 +279,7 @@ class FailuresTest {
         assertThat(Thread.getAllStackTraces().keySet()).as("a thread that keeps the JVM alive")
                 .anyMatch(thread -> thread.getName().startsWith("listener-port-") && !thread.isDaemon());
         Semaphore finish = new Semaphore(0);
-        application().work = text -> finish.acquireUninterruptibly();
+        application().work = text -> Waits.holdUninterruptibly(finish::tryAcquire);
         site.send("ORDERS", "1", "2");
         await().until(finish::hasQueuedThreads);
 

@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.ibm.mq.jakarta.jms.MQConnectionFactory;
 import io.github.backstop.ra.server.Ports;
+import io.github.backstop.testing.Waits;
 import jakarta.jms.ConnectionFactory;
 import jakarta.jms.JMSContext;
 import jakarta.jms.JMSException;
@@ -206,7 +207,7 @@ class StarterAloneTest {
         await().until(container::isRegisteredWithDestination);
         CompletableFuture<Void> stopped = new CompletableFuture<>();
         container.stop(() -> stopped.complete(null));
-        stopped.join();
+        Waits.join(stopped);
         try (JMSContext client = site.client()) {
             client.createProducer().send(client.createTopic("ORDERS"), "1");
             container.start();

@@ -16,7 +16,8 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
-import java.util.concurrent.Semaphore;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import javax.sql.DataSource;
 
 /** Writes a row and sends a reply for each message, unless it is told to wait for a service that never answers. */
@@ -25,9 +26,11 @@ import javax.sql.DataSource;
     @ActivationConfigProperty(propertyName = "resourceAdapter", propertyValue = "backstop")})
 public class WaitingBean implements MessageListener {
 
-    /** The delivery that finds this file in the server's working directory deletes it, and never returns. */
+    /** The delivery that finds this file in the server's working directory deletes it, and hangs past any test. */
     public static final String HANG = "hang";
     public static final String REPLIES = "REPLIES";
+
+    private static final long LONGEST_HANG_MINUTES = 30;
 
     @Resource(lookup = "jdbc/shop")
     private DataSource shop;
@@ -39,7 +42,7 @@ public class WaitingBean implements MessageListener {
     public void onMessage(Message message) {
         try {
             if (Files.deleteIfExists(Path.of(HANG))) {
-                new Semaphore(0).acquireUninterruptibly();
+                new CompletableFuture<Void>().orTimeout(LONGEST_HANG_MINUTES, TimeUnit.MINUTES).join();
             }
             book(message.getBody(String.class));
         } catch (IOException | JMSException | SQLException e) {

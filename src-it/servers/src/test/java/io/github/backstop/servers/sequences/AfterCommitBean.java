@@ -52,7 +52,10 @@ public class AfterCommitBean implements MessageListener {
         Runnable opening = () -> Stream.generate(factory::createContext).limit(count).forEach(held::add);
         Thread thread = new Thread(null, opening, "holder", 0, false);
         thread.start();
-        thread.join();
+        thread.join(180_000);
+        if (thread.isAlive()) {
+            throw new IllegalStateException("the pool has not given " + count + " connections");
+        }
     }
 
     private void play(String text) throws Exception {

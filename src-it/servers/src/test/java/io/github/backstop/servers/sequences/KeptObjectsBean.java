@@ -163,7 +163,7 @@ public class KeptObjectsBean implements MessageListener {
             publisher.send(session.createTextMessage("published"));
             transaction.commit();
             transaction.begin();
-            String text = subscriber.receive().getBody(String.class);
+            String text = subscriber.receive(60_000).getBody(String.class);
             transaction.commit();
             return text;
         }

@@ -16,6 +16,8 @@ import jakarta.jms.Queue;
 @Startup
 @TransactionManagement(TransactionManagementType.BEAN)
 public class SlowSingleton {
+    private static final long LIMIT_MILLIS = 600_000;
+
     @Resource(lookup = "jms/plain")
     ConnectionFactory factory;
 
@@ -24,8 +26,9 @@ public class SlowSingleton {
         try (JMSContext context = factory.createContext()) {
             Queue answers = context.createQueue("ANSWERS");
             context.createProducer().setJMSReplyTo(answers).send(context.createQueue("QUESTIONS"), "question");
-            context.createConsumer(answers).receive();
-            if (context.createConsumer(context.createQueue("OUTCOME")).receiveBody(String.class).equals("fail")) {
+            context.createConsumer(answers).receive(LIMIT_MILLIS);
+            Queue outcome = context.createQueue("OUTCOME");
+            if (context.createConsumer(outcome).receiveBody(String.class, LIMIT_MILLIS).equals("fail")) {
                 throw new IllegalStateException("the schema could not be migrated");
             }
         }
