@@ -34,6 +34,10 @@ final class Summary {
         print(err, "BSTP0720I converting " + archive);
     }
 
+    void movedAside(Path directory) {
+        print(err, "BSTP0721I the files of an earlier run that differ from the new ones are now in " + directory);
+    }
+
     void written(ServerPlan plan, Path directory) {
         servers.put(new JSONObject().put("server", plan.server().path()).put("directory", directory.toString())
                 .put("ports", plan.ports().stream().map(PortPlan::name).toList())

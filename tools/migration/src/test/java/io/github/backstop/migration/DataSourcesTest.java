@@ -206,6 +206,21 @@ class DataSourcesTest {
     }
 
     @Test
+    void aDriverThatTheUserHasCopiedIsFoundAndStays() throws Exception {
+        TestCell cell = cell(DB2, REFERENCE);
+        Files.write(cell.root.resolve("applications/claims.ear/claims.ear"), TestInput.zip("claims-ejb.jar",
+                AdapterVerdictTest.jar(TestCell.PORT_BINDING, false)));
+        assertThat(cell.run(cell.profile).exit()).isOne();
+        Path driver = Files.writeString(cell.output.resolve("n1.s1/drivers/db2jcc4.jar"), "driver");
+
+        TestCell.Run again = cell.runAgain(cell.profile);
+
+        assertThat(again.exit()).as(again.out() + again.err()).isZero();
+        assertThat(again.out()).doesNotContain("copy the driver", "copy it to drivers");
+        assertThat(driver).hasContent("driver");
+    }
+
+    @Test
     void reportsWhatIsNotADriverProperty() throws Exception {
         TestCell cell = cell(DB2, REFERENCE, "portNumber=50000", "webSphereDefaultQueryTimeout=2",
                 "reauthentication=false", "a:remove()=1");

@@ -38,8 +38,11 @@ final class EveryInput {
     }
 
     /** @param files of the input, which are respelt for a moment */
-    void check(List<Path> files) throws IOException {
+    void check(List<Path> files, Path output) throws IOException {
         List<ServerPlan> plans = plans();
+        for (ServerPlan plan : plans) {
+            HandedOver.assertWhole(plan, plan.server().directoryIn(output));
+        }
         plans.forEach(AdapterJudge::assertForeseen);
         List<UnaryOperator<String>> variants = switch (plans.get(0).origin().type()) {
             case LIBERTY -> List.of(EveryInput::withNestedElementsInCapitals);

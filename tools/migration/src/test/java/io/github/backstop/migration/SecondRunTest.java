@@ -4,20 +4,17 @@ package io.github.backstop.migration;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A second run into one directory replaces what the first wrote, and nothing of the user's. */
+/** A second run into one directory loses nothing of the user's. */
 class SecondRunTest {
     private static final String PROFILE = "--profile=production";
-    /** The first format of the record, for a file that holds "old". Never change it. */
-    private static final String RECORD =
-            "{\"%s\": \"cba06b5736faf67e54b07b561eae94395e774c517a7d910a54369e1263ccfbd4\"}";
 
     private final TestCell cell;
     private final Path server;
@@ -27,64 +24,76 @@ class SecondRunTest {
         server = Files.createDirectories(cell.output.resolve("n1.s1"));
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"production.mqsc", "payara.sh", "claims.ear/claims-ejb.jar/jboss-ejb3.xml"})
-    void aChangedFileIsNamedAndNothingIsReplaced(String name) throws IOException {
+    @Test
+    void theDescriptionIsNeverReplaced() throws IOException {
         String report = cell.migrate();
-        Files.writeString(server.resolve(name), "mine");
+        String mine = Files.readString(server.resolve("backstop.yaml")) + "# mine\n";
+        Files.writeString(server.resolve("backstop.yaml"), mine);
 
-        TestCell.Run run = cell.run(cell.profile, PROFILE);
+        TestCell.Run run = cell.runAgain(cell.profile, PROFILE);
 
         assertThat(run.exit()).isOne();
-        assertThat(run.err()).contains("BSTP0524E", "[" + name + "]").doesNotContain("Exception");
-        assertThat(server.resolve(name)).hasContent("mine");
+        assertThat(run.err()).contains("BSTP0524E", "backstop.yaml differs").doesNotContain("Exception");
+        assertThat(server.resolve("backstop.yaml")).hasContent(mine);
         assertThat(cell.written("report.txt")).isEqualTo(report);
+        assertThat(server).isDirectoryNotContaining("glob:**/{.draft,earlier}*");
 
-        Files.delete(server.resolve(name));
-        assertThat(cell.migrate(PROFILE)).contains("profile=production");
+        Files.delete(server.resolve("backstop.yaml"));
+        assertThat(cell.runAgain(cell.profile, PROFILE).exit()).isZero();
+        assertThat(cell.written("backstop.yaml")).contains("profile: production");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"production.mqsc", "payara.sh", "claims.ear/claims-ejb.jar/jboss-ejb3.xml"})
+    void aChangedFileIsMovedAsideEachTime(String name) throws IOException {
+        cell.migrate();
+        String written = cell.written(name);
+
+        for (String aside : List.of("earlier-1", "earlier-2")) {
+            Files.writeString(server.resolve(name), aside);
+            TestCell.Run run = cell.runAgain(cell.profile);
+            assertThat(run.exit()).isZero();
+            assertThat(run.err()).contains("BSTP0721I", aside);
+        }
+
+        assertThat(cell.written(name)).isEqualTo(written);
+        assertThat(server.resolve("earlier-1").resolve(name)).hasContent("earlier-1");
+        assertThat(server.resolve("earlier-2").resolve(name)).hasContent("earlier-2");
     }
 
     @Test
-    void theUsersOwnFilesStayAndObsoleteOnesGo() throws IOException {
+    void theSameRunChangesNothing() throws IOException {
         cell.migrate();
         Files.writeString(server.resolve("backstop.rar"), "mine");
         Files.writeString(server.resolve("secrets.env"), "OPERATOR_PASSWORD='mine'\n");
 
+        assertThat(cell.runAgain(cell.profile).exit()).isZero();
+
+        assertThat(server.resolve("backstop.rar")).hasContent("mine");
+        assertThat(server.resolve("secrets.env")).hasContent("OPERATOR_PASSWORD='mine'\n");
+        assertThat(server).isDirectoryNotContaining("glob:**/{.draft,earlier,.checksums}*");
+    }
+
+    @Test
+    void aFileThatTheNewRunDoesNotWriteIsMovedAside() throws IOException {
+        cell.migrate();
+
         cell.migrate("--target=javax");
 
         assertThat(server.resolve("payara.sh")).doesNotExist();
-        assertThat(server.resolve("backstop.rar")).hasContent("mine");
-        assertThat(server.resolve("secrets.env")).hasContent("OPERATOR_PASSWORD='mine'\n");
-        assertThat(server).isDirectoryNotContaining("glob:**/.draft*");
+        assertThat(server.resolve("earlier-1/payara.sh")).exists();
     }
 
     @Test
-    void aRecordOfTheFirstFormatIsRead() throws IOException {
+    void theOutputOfARelease0140GetsItsDescriptionAndKeepsItsFiles() throws IOException {
         Files.writeString(server.resolve("payara.sh"), "old");
-        Files.writeString(server.resolve(".checksums.json"), RECORD.formatted("payara.sh"));
+        Files.writeString(server.resolve(".checksums.json"),
+                "{\"payara.sh\": \"cba06b5736faf67e54b07b561eae94395e774c517a7d910a54369e1263ccfbd4\"}");
 
-        cell.migrate();
+        assertThat(cell.runAgain(cell.profile).exit()).isZero();
 
+        assertThat(cell.written("backstop.yaml")).contains("ClaimsPort");
         assertThat(cell.written("payara.sh")).contains("asadmin");
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"", "{\"payara.sh\": \"cba0", "[]", "{\"payara.sh\": 1}", "\0\0", "{\"a\\u0000\": \"\"}"})
-    void withADamagedRecordEachFileThatDiffersIsTheUsers(String record) throws IOException {
-        Files.writeString(server.resolve("payara.sh"), "old");
-        Files.writeString(server.resolve(".checksums.json"), record, StandardCharsets.UTF_8);
-
-        assertThat(cell.run(cell.profile).err()).contains("BSTP0524E", "[payara.sh]");
-        assertThat(server.resolve("payara.sh")).hasContent("old");
-    }
-
-    @Test
-    void aRecordRemovesNothingOutsideItsDirectory() throws IOException {
-        Path outside = Files.writeString(cell.output.resolve("other"), "old");
-        Files.writeString(server.resolve(".checksums.json"), RECORD.formatted("../other"));
-
-        cell.migrate();
-
-        assertThat(outside).exists();
+        assertThat(server.resolve("earlier-1/payara.sh")).hasContent("old");
     }
 }

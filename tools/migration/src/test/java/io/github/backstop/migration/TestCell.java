@@ -9,13 +9,16 @@ import io.github.backstop.migration.plan.Planner;
 import io.github.backstop.migration.plan.ServerPlan;
 import io.github.backstop.migration.write.AdapterJudge;
 import java.io.ByteArrayOutputStream;
+import java.io.File;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.commons.io.FileUtils;
 import org.apache.commons.io.file.PathUtils;
 
 /** A copy of the cell {@code claims} that a test edits and migrates. It has one port, factory, queue and bean. */
@@ -104,7 +107,19 @@ public final class TestCell {
         return plan;
     }
 
+    /** Migrates as a user does who has changed the input, and has therefore removed the earlier description. */
     Run run(Path input, String... options) {
+        removeDescriptions(output);
+        return runAgain(input, options);
+    }
+
+    static void removeDescriptions(Path output) {
+        for (File server : Objects.requireNonNullElse(output.toFile().listFiles(), new File[0])) {
+            FileUtils.deleteQuietly(new File(server, "backstop.yaml"));
+        }
+    }
+
+    Run runAgain(Path input, String... options) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         ByteArrayOutputStream err = new ByteArrayOutputStream();
         int exit = MigrateProgram.run(
@@ -117,7 +132,7 @@ public final class TestCell {
     String migrate(String... options) throws IOException {
         Run run = run(profile, options);
         assertThat(run.exit()).as(run.err()).isEqualTo(run.out().contains("cannot start without them") ? 1 : 0);
-        new EveryInput(profile, options).check(List.of());
+        new EveryInput(profile, options).check(List.of(), output);
         return written("report.txt");
     }
 

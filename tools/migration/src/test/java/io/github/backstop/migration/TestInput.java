@@ -122,6 +122,7 @@ final class TestInput {
     }
 
     TestCell.Run run(Object input, Object... options) {
+        TestCell.removeDescriptions(directory.resolve("out"));
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         ByteArrayOutputStream err = new ByteArrayOutputStream();
         int exit = MigrateProgram.run(Stream.concat(Stream.of(input, directory.resolve("out")), Stream.of(options))
@@ -132,7 +133,7 @@ final class TestInput {
     /** Returns the report, and checks what must hold for every input. */
     String migrate(Object input, Object... options) throws IOException {
         String report = migrateOnce(input, options);
-        new EveryInput(input, options).check(List.copyOf(written));
+        new EveryInput(input, options).check(List.copyOf(written), directory.resolve("out"));
         return report;
     }
 

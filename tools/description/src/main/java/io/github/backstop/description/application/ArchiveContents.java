@@ -51,6 +51,7 @@ public final class ArchiveContents {
     /** A class whose repairs depend on the beans that use it. */
     private record AnnotatedClass(String path, Path file) { }
 
+    private final Set<ModuleSettings.EnvironmentEntry> overridden = new HashSet<>();
     private final Map<AnnotatedClass, byte[]> annotatedClasses = new LinkedHashMap<>();
     private final ClassIndex index = new ClassIndex();
     private final List<ApplicationBeans.RemoteBean> remoteBeans = new ArrayList<>();
@@ -319,6 +320,7 @@ public final class ArchiveContents {
             List<String> changed = new ArrayList<>();
             for (ModuleSettings.EnvironmentEntry entry : entries) {
                 if (own.set(entry)) {
+                    overridden.add(entry);
                     changed.add("gave the env-entry " + entry.name() + " its value from " + entry.file());
                 }
             }
@@ -328,9 +330,16 @@ public final class ArchiveContents {
                         String.join("; ", one.repairs())));
             }
         }
-        undeclared.stream().filter(ModuleSettings.EnvironmentEntry::bound).forEach(entry -> changes.add(new Change(
+        undeclared.removeIf(entry -> !entry.bound());
+        overridden.addAll(undeclared);
+        undeclared.forEach(entry -> changes.add(new Change(
                 TargetServer.LIBERTY.others(), entry.file(), "binds the env-entry " + entry.name() + ", which only "
                 + "Liberty reads there; declare it with its value in ejb-jar.xml or web.xml").whenCalled()));
+    }
+
+    /** Returns whether the archive's descriptors lack an entry's value. */
+    public boolean overrides(ModuleSettings.EnvironmentEntry entry) {
+        return overridden.contains(entry);
     }
 
     public DefinedResources defined() {

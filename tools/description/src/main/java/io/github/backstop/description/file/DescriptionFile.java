@@ -84,11 +84,23 @@ public final class DescriptionFile {
      * @throws InvalidDescriptionException if one is missing, cannot be stored as it is, or is refused by the adapter
      */
     public Map<String, String> secrets(Map<String, String> environment) throws InvalidDescriptionException {
+        return secrets(reader.values, environment);
+    }
+
+    /** As {@link #secrets}, but needs only those of an {@code env-entry}, which go into an archive. */
+    public Map<String, String> entryValues(Map<String, String> environment) throws InvalidDescriptionException {
+        List<GivenValue> entries = reader.values.stream()
+                .filter(value -> value.shape().content() == Shape.Content.ENTRY && value.hasVariable()).toList();
+        return entries.isEmpty() ? Map.of() : secrets(entries, environment);
+    }
+
+    private Map<String, String> secrets(List<GivenValue> users, Map<String, String> environment)
+            throws InvalidDescriptionException {
         SecretsFile secrets = SecretsFile.read(path.resolveSibling(SecretsFile.NAME));
         Map<String, String> values = new LinkedHashMap<>(secrets.values());
         List<Problem> problems = new ArrayList<>();
         Set<String> seen = new HashSet<>(values.keySet());
-        for (GivenValue value : reader.values) {
+        for (GivenValue value : users) {
             for (String name : Variables.in(value.text())) {
                 if (seen.add(name)) {
                     fromEnvironment(name, environment.get(name), secrets).ifPresentOrElse(
@@ -98,7 +110,7 @@ public final class DescriptionFile {
             }
         }
         refuse(problems);
-        reader.values.stream().filter(value -> !Variables.in(value.text()).isEmpty()).forEach(value ->
+        users.stream().filter(GivenValue::hasVariable).forEach(value ->
                 value.problemWith(values).ifPresent(text -> problems.add(new Problem(path, value.line(), text))));
         refuse(problems);
         return values;

@@ -31,7 +31,7 @@ final class Format {
             name -> !name.isBlank() && name.equals(name.strip()) && !name.matches("(?s)<<|.*(\\$\\{|\\p{Cc}).*"),
             "a name without ${, control characters or spaces at its ends");
     private static final AllowedValues<String> SECONDS = matching("\\d{1,9}", "a number of seconds, or 0 for none");
-    private static final AllowedValues<String> BOOLEAN = oneOf("true", "false");
+    private static final AllowedValues<String> BOOLEAN = matching("(?i)true|false", "true or false");
 
     private static final Value POOL_NAME = text("name", "Name of the pool. Recovery depends on it, so it must never "
             + "change. Default: the JNDI name with _pool.", matching("[\\w.-]+", "letters, digits and . _ -"));
@@ -43,7 +43,7 @@ final class Format {
     private static final Shape REFERENCES = new Named("The JNDI name that each reference is bound to.", NAME,
             text("reference", "A JNDI name.", NAME));
     private static final Shape ENVIRONMENT = new Named("The value of each env-entry.", NAME,
-            value("value", "Its value.", Content.TEXT_OR_EMPTY));
+            value("value", "Its value.", Content.ENTRY));
 
     private static final Shape SERVER = fields("The application server's own settings.", PropertyTable.of(), List.of(),
             text("edition", "The API packages that the server has. Default: jakarta.", oneOf("jakarta", "javax")),

@@ -15,18 +15,22 @@ record GivenValue(String key, int line, Shape.Value shape, String text) {
             + "|://[^/:@\\s]{0,256}+:(?!\\$\\{)[^/@\\s]{1,256}+@");
     private static final Pattern HOLDS_LOGINS = Pattern.compile("(?i).*(url|properties)");
 
+    boolean hasVariable() {
+        return !Variables.in(text).isEmpty();
+    }
+
     /** Returns what is wrong with it. */
     Optional<String> problem() {
-        if (shape.content() != Shape.Content.VARIABLES && text.contains("${")) {
+        if (shape.content() == Shape.Content.TEXT && text.contains("${")) {
             return Optional.of(key + " cannot have a variable; write its value");
         }
         if (Variables.replace(text, name -> "").contains("${")) {
             return Optional.of(key + " has ${ without a variable's name; write ${NAME}, with letters, digits and _");
         }
-        if (shape.content() == Shape.Content.VARIABLES && holdsSecret()) {
+        if (shape.content() != Shape.Content.TEXT && holdsSecret()) {
             return Optional.of(key + " holds a password; write ${NAME} in its place, and NAME='...' into secrets.env");
         }
-        if (shape.content() == Shape.Content.VARIABLES) {
+        if (shape.content() != Shape.Content.TEXT) {
             return AdapterVerdict.ofValue(shape.definition(), text).map(refusal -> key + "=" + refusal.value()
                     + " is invalid; the adapter " + refusal.reason());
         }
@@ -41,7 +45,7 @@ record GivenValue(String key, int line, Shape.Value shape, String text) {
 
     private boolean holdsSecret() {
         if (SECRET_KEY.matcher(key).matches()) {
-            return Variables.whole(text).isEmpty() && !text.matches("true|false");
+            return Variables.whole(text).isEmpty() && !text.matches("true|false|");
         }
         return HOLDS_LOGINS.matcher(key).matches() && SECRET_IN_TEXT.matcher(text).find();
     }

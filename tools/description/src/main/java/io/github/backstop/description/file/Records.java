@@ -33,7 +33,7 @@ final class Records {
     private static Factory factory(String jndiName, Section factory) {
         return new Factory(jndiName, factory.text("name"), factory.text("type"), factory.text("queueManager"),
                 factory.text("poolSize"), factory.text("transactionSupport"),
-                factory.text("securityApplication").equals("true"), factory.texts(Format.FACTORY_PROPERTIES));
+                Boolean.parseBoolean(factory.text("securityApplication")), factory.texts(Format.FACTORY_PROPERTIES));
     }
 
     private static Port port(String name, Section port) {
@@ -43,7 +43,8 @@ final class Records {
 
     private static DataSource dataSource(String jndiName, Section source) {
         String className = source.text("class");
-        boolean xa = source.text("xa").isEmpty() ? DataSource.isXaByName(className) : source.text("xa").equals("true");
+        boolean xa = source.text("xa").isEmpty() ? DataSource.isXaByName(className)
+                : Boolean.parseBoolean(source.text("xa"));
         return new DataSource(jndiName, source.text("name"), className, xa, source.list("drivers"),
                 source.text("poolSize"), source.text("isolation"), source.section("properties").texts());
     }

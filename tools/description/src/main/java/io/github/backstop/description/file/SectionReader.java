@@ -134,7 +134,7 @@ final class SectionReader {
             complain(node, name + " must have a single value; one that starts with !, { or [ needs quotes");
             return "";
         }
-        if (isEmpty(node) || (scalar.getValue().isBlank() && shape.content() != Shape.Content.TEXT_OR_EMPTY)) {
+        if (isEmpty(node) || (scalar.getValue().isBlank() && shape.content() != Shape.Content.ENTRY)) {
             complain(node, name + " has no value; remove the line, or put quotes around a value that starts with # "
                     + "or &");
             return "";

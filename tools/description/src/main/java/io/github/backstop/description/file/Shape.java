@@ -11,8 +11,8 @@ sealed interface Shape {
     /** Returns a sentence for an editor's help. */
     String meaning();
 
-    /** What a value may hold besides plain text. */
-    enum Content { TEXT, TEXT_OR_EMPTY, VARIABLES }
+    /** What a value may hold besides plain text. An env-entry may have variables, or be empty. */
+    enum Content { TEXT, VARIABLES, ENTRY }
 
     /** A single value. */
     record Value(PropertyDefinition<?> definition, Content content) implements Shape {

@@ -47,7 +47,7 @@ final class YamlDocument {
         } else if (found.contains("quoted")) {
             return "a quoted value is not closed, or has a backslash in double quotes; use single quotes";
         }
-        return "this is not valid YAML; check the indentation, put a space after each key's colon, and put single "
-                + "quotes around a value that has a colon or starts with punctuation";
+        return "this is not valid YAML; check the indentation, put a plain space after each key's colon, and put "
+                + "single quotes around a value that has a colon or starts with punctuation";
     }
 }

@@ -20,6 +20,7 @@ import io.github.backstop.description.file.Problem;
 import io.github.backstop.description.model.Application;
 import io.github.backstop.description.model.ApplicationModule;
 import io.github.backstop.description.model.Bean;
+import io.github.backstop.description.model.Variables;
 import io.github.backstop.description.plan.ApplicationPlan;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -41,12 +42,18 @@ final class ArchiveScan {
             "websphere", Origin.Type.CELL, "liberty", Origin.Type.LIBERTY, "wildfly", Origin.Type.WILDFLY);
 
     private final DescriptionFile file;
+    private final Map<String, String> variables;
     private final DescribedResources resources;
     private final List<Problem> problems;
 
-    /** @param problems gets what the description says and the archives do not have */
-    ArchiveScan(DescriptionFile file, DescribedResources resources, List<Problem> problems) {
+    /**
+     * @param variables the values of those in an env-entry
+     * @param problems  gets what the description says and the archives do not have
+     */
+    ArchiveScan(DescriptionFile file, Map<String, String> variables, DescribedResources resources,
+                List<Problem> problems) {
         this.file = file;
+        this.variables = variables;
         this.resources = resources;
         this.problems = problems;
     }
@@ -123,7 +130,8 @@ final class ArchiveScan {
                 typeOf(owner), resources.destinations.containsKey(resource) ? Reference.Type.RESOURCE_ENV
                 : Reference.Type.RESOURCE, name, false, resource, "", source, true)));
         owner.environment().forEach((name, value) -> bindings.entries().add(new ModuleSettings.EnvironmentEntry(
-                owner.name(), JndiNames.inEnvironment(name), value, true, source.file())));
+                owner.name(), JndiNames.inEnvironment(name), Variables.replace(value, variables::get), true,
+                source.file())));
     }
 
     private static String typeOf(Bean bean) {

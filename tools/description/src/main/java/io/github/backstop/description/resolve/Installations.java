@@ -33,7 +33,7 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Works out all that a server is to have. It reads no variable's value. */
+/** Works out all that a server is to have. It reads no variable's value, except for an env-entry. */
 public final class Installations {
     /** Without a timeout, Payara never ends a transaction that hangs. */
     private static final int DEFAULT_TIMEOUT = 120;
@@ -69,7 +69,7 @@ public final class Installations {
                 .filter(driver -> !Files.isRegularFile(Path.of(driver))).forEach(driver -> problems.add(
                         file.problem("there is no file " + driver + "; copy the driver there", "dataSources", name,
                                 "drivers"))));
-        ArchiveScan scan = new ArchiveScan(file, resources, problems);
+        ArchiveScan scan = new ArchiveScan(file, file.entryValues(System.getenv()), resources, problems);
         List<ApplicationPlan> applications = description.applications().values().stream()
                 .flatMap(application -> scan.read(application).stream()).toList();
         DescribedPorts ports = new DescribedPorts(description, applications);
@@ -121,12 +121,14 @@ public final class Installations {
 
     private Installation plan(String name, List<PortPlan> ports, List<ApplicationPlan> applications, Origin origin) {
         ServerRuntime runtime = new ServerRuntime(OptionalInt.of(timeout()), description.server().properties(),
-                description.server().jndiStrings(), Map.of(), List.of());
+                description.server().jndiStrings(), origin.runtime(name).lost(), List.of());
+        Map<TargetServer, Integer> timeouts = timeouts(applications);
+        timeouts.keySet().retainAll(origin.others()); // a migration's own kind of server has it already
         boolean production = ports.stream().anyMatch(port -> ProductionProfile.NAME.equalsIgnoreCase(
                 port.settings().getOrDefault("profile", description.adapter().get("profile"))));
         return new Installation(name, ports, List.copyOf(resources.pools.values()),
                 List.copyOf(resources.destinations.values()), List.copyOf(resources.dataSources.values()),
-                applications, origin, namespace(), new ServerSetup(runtime, timeouts(applications), production),
+                applications, origin, namespace(), new ServerSetup(runtime, timeouts, production),
                 description.adapter(), description.console().isPresent());
     }
 

@@ -88,7 +88,8 @@ class FormatOneTest {
         DescriptionFile plain = DescriptionFile.read(FormatOne.copyTo(directory));
         Map<String, String> secrets = plain.secrets(Map.of());
         for (String name : List.of(DescriptionFile.NAME, SecretsFile.NAME)) {
-            Files.writeString(directory.resolve(name), "\ufeff" + FormatOne.text(name).replace("\n", "\r\n"));
+            Files.writeString(directory.resolve(name), "\ufeff" + FormatOne.text(name).replace("\n", "\r\n")
+                    .replace(": true", ": TRUE"));
         }
 
         DescriptionFile windows = DescriptionFile.read(plain.path());

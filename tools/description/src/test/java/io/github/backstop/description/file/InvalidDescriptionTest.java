@@ -42,7 +42,7 @@ class InvalidDescriptionTest {
             '*TLS12ORHIGHER' | *TLS12ORHIGHER | a value that starts with * needs quotes
             queueWatchDepth: 50 | {sslPeerName: CN=A,O=B} | put quotes around a value with a comma
             queueWatchDepth: 50 | {password: ${A}} | put quotes around a value with ${NAME}
-            userName: frtapp | userName:frtapp | put a space after each key's colon
+            userName: frtapp | userName:frtapp | put a plain space after each key's colon
             [drivers/postgresql.jar] | drivers/postgresql.jar | drivers must be a list
             format: 1 | format: 2 | format 2 needs a newer Backstop
             port: BookingLP | port: BookingsLP | ports has no BookingsLP (did you mean BookingLP?)

@@ -36,7 +36,7 @@ final class RuntimeSettings {
     void timeout(String value, String maximum, int fallback, String whose, Source at) {
         if (!value.matches("\\d{0,9}") || !maximum.matches("\\d{0,9}")) {
             note(at, "has the transaction timeout " + (value + " " + maximum).strip() + ", which is not a known number "
-                    + "of seconds; set the new server's timeout yourself");
+                    + "of seconds; set transactionTimeout in backstop.yaml, or the new server gets 120");
             return;
         }
         int seconds = value.isEmpty() ? fallback : Integer.parseInt(value);

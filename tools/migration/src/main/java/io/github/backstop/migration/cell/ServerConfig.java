@@ -2,6 +2,7 @@
 package io.github.backstop.migration.cell;
 
 import io.github.backstop.description.archive.Source;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 
@@ -27,6 +28,11 @@ public record ServerConfig(String node, String name, String cluster, List<Listen
     /** An application whose targets are unknown may run anywhere. */
     boolean isAmong(List<String> targets) {
         return targets.isEmpty() || targets.contains(path()) || targets.contains(cluster);
+    }
+
+    /** Returns its own directory within the output of a migration. */
+    public Path directoryIn(Path output) {
+        return output.resolve(path().replace('/', '.'));
     }
 
     /** {@code node1/server1}; the name alone if the input is not a cell. */

@@ -43,12 +43,13 @@ final class DataSources {
     private final Findings findings;
     private final UniqueNames names;
     private final Credentials credentials;
-    private final DriverJars drivers = new DriverJars();
+    private final DriverJars drivers;
     private final Map<List<String>, DataSourcePlan> byNameAndAlias = new LinkedHashMap<>();
     private final Set<String> used = new HashSet<>();
     private final Map<String, List<Change>> refusals = new HashMap<>();
 
-    DataSources(Findings findings, UniqueNames names, Credentials credentials) {
+    DataSources(Findings findings, UniqueNames names, Credentials credentials, DriverJars drivers) {
+        this.drivers = drivers;
         this.findings = findings;
         this.names = names;
         this.credentials = credentials;

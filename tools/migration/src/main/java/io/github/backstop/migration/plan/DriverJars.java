@@ -5,16 +5,24 @@ import io.github.backstop.description.plan.DataSourcePlan.DriverJar;
 import io.github.backstop.description.plan.UniqueNames;
 import io.github.backstop.migration.plan.Finding.Kind;
 import java.io.File;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Finds the jars of JDBC drivers at the paths that the cell has for them. */
+/** Finds the jars of JDBC drivers at the paths that the cell has for them, or where the user was asked to put them. */
 final class DriverJars {
     private final UniqueNames names = new UniqueNames();
     private final Map<String, DriverJar> byLocation = new HashMap<>();
+    private final Optional<Path> output;
+
+    /** @param output the server's output directory */
+    DriverJars(Optional<Path> output) {
+        this.output = output;
+    }
 
     /** Only the first jar is required: WebSphere's templates also list optional ones, and it skips missing files. */
     List<DriverJar> take(Attributes from) {
@@ -38,7 +46,8 @@ final class DriverJars {
         File file = new File(location);
         boolean found = location.endsWith(".jar") && file.isAbsolute() && file.isFile() && file.canRead();
         String name = UniqueNames.plain(location.replaceAll("^.*[/\\\\]|\\.jar$", ""));
-        return new DriverJar("drivers/" + names.claim(name) + ".jar",
-                found ? Optional.of(file.toPath()) : Optional.empty());
+        String path = "drivers/" + names.claim(name) + ".jar";
+        return new DriverJar(path, found ? Optional.of(file.toPath())
+                : output.map(directory -> directory.resolve(path)).filter(Files::isRegularFile));
     }
 }

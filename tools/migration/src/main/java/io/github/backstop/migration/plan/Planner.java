@@ -18,6 +18,7 @@ import io.github.backstop.migration.cell.Resource;
 import io.github.backstop.migration.cell.ServerConfig;
 import io.github.backstop.migration.edit.ConfigEditor;
 import io.github.backstop.migration.plan.Finding.Kind;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -39,11 +40,11 @@ public final class Planner {
     private final Namespace namespace;
     private final SetupPlanner setup;
 
-    private Planner(Cell cell, ServerConfig server, Namespace namespace, boolean production) {
+    private Planner(Cell cell, ServerConfig server, Namespace namespace, boolean production, Optional<Path> output) {
         this.namespace = namespace;
         this.cell = cell;
         this.server = server;
-        resources = new ServerResources(cell, server);
+        resources = new ServerResources(cell, server, new DriverJars(output.map(server::directoryIn)));
         findings = resources.findings;
         settings = new PortSettingsPlan(findings);
         setup = new SetupPlanner(server, resources, production);
@@ -59,12 +60,17 @@ public final class Planner {
 
     /** @param production whether the ports get the profile of that name, instead of the old server's limits */
     public static List<ServerPlan> of(Cell cell, Namespace namespace, boolean production) {
+        return of(cell, namespace, production, Optional.empty());
+    }
+
+    /** @param output where the user may have put the drivers that an earlier run has asked for */
+    public static List<ServerPlan> of(Cell cell, Namespace namespace, boolean production, Optional<Path> output) {
         List<ServerPlan> plans = new ArrayList<>();
         for (ServerConfig server : cell.servers()) {
             boolean messaging = !cell.beans(server).isEmpty() || !cell.resources(server).isEmpty();
             if (!server.ports().isEmpty() || (messaging && !server.infrastructure())
                     || cell.origin().type() != Origin.Type.CELL) {
-                plans.add(new Planner(cell, server, namespace, production).plan());
+                plans.add(new Planner(cell, server, namespace, production, output).plan());
             }
         }
         return plans;

@@ -41,7 +41,7 @@ final class ServerResources {
     private final Cell cell;
     private final ServerConfig server;
 
-    ServerResources(Cell cell, ServerConfig server) {
+    ServerResources(Cell cell, ServerConfig server, DriverJars drivers) {
         this.cell = cell;
         this.server = server;
         origin = cell.origin();
@@ -50,7 +50,7 @@ final class ServerResources {
         Credentials credentials = new Credentials(cell.security(), server, origin);
         destinations = new Destinations(findings, credentials, origin);
         factories = new Factories(findings, jndiNames, credentials, origin);
-        dataSources = new DataSources(findings, jndiNames, credentials);
+        dataSources = new DataSources(findings, jndiNames, credentials, drivers);
         cell.dataSources(server).forEach(resource -> jndiNames.claim(resource.jndiName()));
         Map<String, Long> ports = server.ports().stream()
                 .collect(Collectors.groupingBy(ListenerPortConfig::connectionFactory, Collectors.counting()));

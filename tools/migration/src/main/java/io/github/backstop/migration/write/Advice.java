@@ -40,7 +40,8 @@ public final class Advice {
         List<String> old = plan.origin().liberty().features().stream().filter(LibertyFeatures::isTooOldForConsole)
                 .toList();
         lines.add("BSTP2418I fill in secrets.env, give production.mqsc to the MQ administrator, and run "
-                + "setup/production/install.sh" + (old.isEmpty() || plan.namespace() != plan.origin().namespace() ? ""
+                + "backstop install with backstop.yaml"
+                + (old.isEmpty() || plan.namespace() != plan.origin().namespace() ? ""
                         : ". On Liberty, first raise " + old + " to the level of the console's features"));
         return lines;
     }

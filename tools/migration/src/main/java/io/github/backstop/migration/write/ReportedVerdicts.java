@@ -25,7 +25,7 @@ public final class ReportedVerdicts {
     public ReportedVerdicts(ServerPlan plan) {
         this.plan = plan;
         findingsByFile = plan.findings().stream().collect(Collectors.groupingBy(finding -> finding.source().file()));
-        lines = VerdictLines.of(plan.installation(), TargetServer.ALL, this::cite);
+        lines = VerdictLines.of(plan.planned(), TargetServer.ALL, this::cite);
     }
 
     public List<String> lines() {

@@ -1,39 +1,31 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.migration.write;
 
+import io.github.backstop.description.file.DescriptionFile;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.OutputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.security.DigestInputStream;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.HexFormat;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
-import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.commons.io.file.PathUtils;
-import org.json.JSONException;
-import org.json.JSONObject;
 
 /**
- * The output directory of one server. A run writes a draft, which replaces the earlier run's files only when it is
- * complete, and only if the user has changed none of them.
+ * The output directory of one server. A run writes a draft, and moves its files into place only when it is complete.
+ * It never replaces the description, and overwrites no other file.
  */
 final class ServerDirectory implements AutoCloseable {
-    /** A JSON object with the SHA-256 of each written file, by its path. */
-    private static final String CHECKSUMS = ".checksums.json";
-    private static final long LARGEST_CHECKSUMS = 32 << 20;
+    /** What only some runs write. An earlier run's would not fit the others. */
+    private static final Pattern OPTIONAL = Pattern.compile("apps|edited(-apps)?|payara(-group|-console)?\\.sh"
+            + "|micro(\\.args|(-preboot)?\\.asadmin)");
+    /** The description names the files in these, and the team adds its own. */
+    private static final Set<String> OF_THE_TEAM = Set.of("drivers", "archives");
 
     private final Path directory;
     private final Path draft;
@@ -51,95 +43,99 @@ final class ServerDirectory implements AutoCloseable {
         return draft;
     }
 
-    /** @param inputs the real paths of the files that the run has read */
-    void publish(Set<Path> inputs) throws IOException {
-        Map<String, String> written = drafted();
-        Map<String, String> earlier = recorded();
-        Set<String> affected = new TreeSet<>(written.keySet());
-        affected.addAll(earlier.keySet());
-        affected.removeIf(name -> !Files.exists(directory.resolve(name)));
-        List<String> changed = new ArrayList<>();
-        for (String name : affected) {
+    /** Refuses to go on if the directory has another description, which is the team's by now. */
+    void draftDescription(String text) throws IOException {
+        Path drafted = Files.writeString(draft.resolve(DescriptionFile.NAME), text);
+        if (isInTheWay(draft.relativize(drafted))) {
+            throw new IOException(directory.resolve(DescriptionFile.NAME) + " differs from what this run would write, "
+                    + "and may hold your changes, so nothing there is replaced; edit that file instead, move it away, "
+                    + "or choose another output directory");
+        }
+    }
+
+    /**
+     * @param inputs the real paths of the files that the run has read
+     * @return the new directory of the earlier files that were in the way, if any were
+     */
+    Optional<Path> publish(Set<Path> inputs) throws IOException {
+        List<Path> written = filesIn(draft, draft);
+        List<Path> inTheWay = obsolete();
+        for (Path name : written) {
+            if (isInTheWay(name)) {
+                inTheWay.add(name);
+            }
+        }
+        for (Path name : inTheWay) {
             Path file = directory.resolve(name);
-            if (inputs.contains(file.toRealPath())) {
+            if (Files.exists(file) && inputs.contains(file.toRealPath())) {
                 throw new IOException(file + " is also an input; choose another output directory");
             }
-            String present = Files.isRegularFile(file) ? checksum(file) : "";
-            if (!present.equals(earlier.get(name)) && !present.equals(written.get(name))) {
-                changed.add(name);
+        }
+        Path aside = unusedName();
+        for (Path name : inTheWay) {
+            move(directory, name, aside);
+            deleteEmptyParents(directory.resolve(name));
+        }
+        for (Path name : written) {
+            if (!Files.exists(directory.resolve(name))) {
+                move(draft, name, directory);
             }
-        }
-        if (!changed.isEmpty()) {
-            throw new IOException(directory + " has " + changed + ", which may hold your changes, so nothing there is "
-                    + "replaced; move these files away, or choose another output directory");
-        }
-        for (String name : affected) {
-            deleteWithEmptyParents(directory.resolve(name));
-        }
-        Files.writeString(draft.resolve(CHECKSUMS), new JSONObject(written).toString(1));
-        for (String name : Stream.concat(Stream.of(CHECKSUMS), written.keySet().stream()).toList()) {
-            Files.createDirectories(directory.resolve(name).getParent());
-            Files.move(draft.resolve(name), directory.resolve(name), StandardCopyOption.REPLACE_EXISTING);
         }
         keepEmptyDirectories();
+        return inTheWay.isEmpty() ? Optional.empty() : Optional.of(aside);
     }
 
-    /** The report may ask the user to put a driver into one. */
-    private void keepEmptyDirectories() throws IOException {
-        try (Stream<Path> top = Files.list(draft)) {
-            for (Path one : top.toList()) {
-                Files.createDirectories(directory.resolve(one.getFileName()));
+    /** Returns the files that an earlier run may have written, and this one does not. */
+    private List<Path> obsolete() throws IOException {
+        List<Path> obsolete = new ArrayList<>();
+        try (Stream<Path> top = Files.list(directory)) {
+            for (Path entry : top.sorted().toList()) {
+                String name = entry.getFileName().toString();
+                if (OPTIONAL.matcher(name).matches()
+                        || (Files.isDirectory(draft.resolve(name)) && !OF_THE_TEAM.contains(name))) {
+                    obsolete.addAll(filesIn(entry, directory));
+                }
             }
+        }
+        obsolete.removeIf(name -> Files.exists(draft.resolve(name)));
+        return obsolete;
+    }
+
+    private static List<Path> filesIn(Path tree, Path root) throws IOException {
+        try (Stream<Path> files = Files.walk(tree)) {
+            return files.filter(Files::isRegularFile).map(root::relativize).sorted().toList();
         }
     }
 
-    private void deleteWithEmptyParents(Path file) throws IOException {
-        Files.delete(file);
+    private static void deleteEmptyParents(Path file) throws IOException {
         for (Path parent = file.getParent(); Files.isDirectory(parent, LinkOption.NOFOLLOW_LINKS)
                 && PathUtils.isEmptyDirectory(parent); parent = parent.getParent()) {
             Files.delete(parent); // ends at the server's directory, which holds the draft
         }
     }
 
-    private Map<String, String> drafted() throws IOException {
-        Map<String, String> checksums = new TreeMap<>();
-        try (Stream<Path> files = Files.walk(draft)) {
-            for (Path file : files.filter(Files::isRegularFile).toList()) {
-                checksums.put(draft.relativize(file).toString().replace(draft.getFileSystem().getSeparator(), "/"),
-                        checksum(file));
+    private boolean isInTheWay(Path name) throws IOException {
+        Path file = directory.resolve(name);
+        return Files.exists(file, LinkOption.NOFOLLOW_LINKS)
+                && (!Files.isRegularFile(file) || Files.mismatch(file, draft.resolve(name)) >= 0);
+    }
+
+    private Path unusedName() {
+        return IntStream.iterate(1, number -> number + 1).mapToObj(number -> directory.resolve("earlier-" + number))
+                .filter(name -> !Files.exists(name, LinkOption.NOFOLLOW_LINKS)).findFirst().orElseThrow();
+    }
+
+    private static void move(Path from, Path name, Path to) throws IOException {
+        Files.createDirectories(to.resolve(name).getParent());
+        Files.move(from.resolve(name), to.resolve(name));
+    }
+
+    /** The report may ask the user to put a driver into one. */
+    private void keepEmptyDirectories() throws IOException {
+        try (Stream<Path> top = Files.list(draft)) {
+            for (Path one : top.filter(Files::isDirectory).toList()) {
+                Files.createDirectories(directory.resolve(one.getFileName()));
             }
-        }
-        return checksums;
-    }
-
-    /** Without a readable record, every file that differs counts as the user's. */
-    private Map<String, String> recorded() throws IOException {
-        Path file = directory.resolve(CHECKSUMS);
-        if (!Files.isRegularFile(file) || Files.size(file) > LARGEST_CHECKSUMS) {
-            return Map.of();
-        }
-        try {
-            JSONObject record = new JSONObject(new String(Files.readAllBytes(file), StandardCharsets.UTF_8));
-            Map<String, String> checksums = new TreeMap<>();
-            record.keySet().stream().filter(ServerDirectory::isInside)
-                    .forEach(name -> checksums.put(name, record.getString(name)));
-            return Collections.unmodifiableMap(checksums);
-        } catch (JSONException damaged) {
-            return Map.of();
-        }
-    }
-
-    private static boolean isInside(String name) {
-        return Stream.of(name.split("[/\\\\]", -1)).noneMatch(part -> part.matches("\\.{0,2}|\\w:.*|(?s).*\\00.*"));
-    }
-
-    private static String checksum(Path file) throws IOException {
-        try (InputStream in = Files.newInputStream(file)) {
-            MessageDigest digest = MessageDigest.getInstance("SHA-256");
-            new DigestInputStream(in, digest).transferTo(OutputStream.nullOutputStream());
-            return HexFormat.of().formatHex(digest.digest());
-        } catch (NoSuchAlgorithmException everyJvmHasIt) {
-            throw new IllegalStateException(everyJvmHasIt);
         }
     }
 
