@@ -59,8 +59,9 @@ final class HttpPortConsole implements PortConsole {
         if (stopped && stoppedBy.equals("CONFIGURATION")) {
             return new PortState(Health.REFUSED, "Stopped. " + port.optString("reason"));
         }
+        String diagnosis = port.optString("diagnosis");
         return new PortState(stopped ? Health.STOPPED : Health.UNSETTLED,
-                (condition + ". " + port.optString("diagnosis")).strip());
+                diagnosis.startsWith(condition) ? diagnosis : (condition + ". " + diagnosis).strip());
     }
 
     private String refusal(String port) throws IOException, InterruptedException, RefusedException {

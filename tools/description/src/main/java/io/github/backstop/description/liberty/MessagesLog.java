@@ -26,7 +26,7 @@ final class MessagesLog {
     private static final Duration PAUSE = Duration.ofMillis(200);
     private static final int POLLS_PER_CHECK = 150;
 
-    private static final Pattern OF_LIBERTY = Pattern.compile("\\b(CWWK[A-Z]|J2CA)\\d{4}[IWE]: .*");
+    private static final Pattern MESSAGE = Pattern.compile("\\b(CWWK[A-Z]|J2CA|BSTP)\\d{4}[IWE]:? .*");
     private static final Pattern REFUSED = Pattern.compile("CWWKG00(14|15|74)E|CWWKF00(01|33)E|J2CA7002E");
     private static final Pattern NOT_STARTED = Pattern.compile("CWWKZ0(00[245]E|012I|014W|021E|106E|124E)");
     private static final Pattern STARTED = Pattern.compile("CWWKZ000[13]I");
@@ -84,7 +84,7 @@ final class MessagesLog {
                 throw new RefusedException("Liberty has logged in " + file + ":\n" + failure.get());
             }
             boolean logged = id.isEmpty() || messages.stream().anyMatch(Pattern.compile("^" + id).asPredicate());
-            if (logged && starting.stream().allMatch(name -> runs(name).orElse(false))
+            if (logged && !drains() && starting.stream().allMatch(name -> runs(name).orElse(false))
                     && others.stream().allMatch(name -> runs(name).orElse(true))) {
                 return;
             }
@@ -97,6 +97,12 @@ final class MessagesLog {
             }
             Thread.sleep(PAUSE.toMillis());
         }
+    }
+
+    /** Liberty can report an update while the application that it stops still finishes its deliveries. */
+    private boolean drains() {
+        return messages.stream().filter(message -> message.matches("BSTP180[12]I.*")).reduce((first, second) -> second)
+                .filter(message -> message.startsWith("BSTP1801I")).isPresent();
     }
 
     /** Returns nothing if the application has neither started nor stopped. */
@@ -122,7 +128,7 @@ final class MessagesLog {
             byte[] added = Channels.newInputStream(channel.position(position)).readAllBytes();
             int complete = new String(added, StandardCharsets.ISO_8859_1).lastIndexOf('\n') + 1;
             position += complete;
-            new String(added, 0, complete, StandardCharsets.UTF_8).lines().map(OF_LIBERTY::matcher)
+            new String(added, 0, complete, StandardCharsets.UTF_8).lines().map(MESSAGE::matcher)
                     .filter(Matcher::find).forEach(found -> messages.add(found.group()));
         } catch (NoSuchFileException notYet) {
             position = 0;
