@@ -33,7 +33,8 @@ final class DescribedShop implements AutoCloseable {
         shop = logins.install(name, Distribution.ZIP, password("store"));
         logins.setMqPassword(password("mq"));
         logins.setDatabasePassword(password("db"));
-        shop.database().execute("create table ledger (body text, build text); grant all on ledger to clerk");
+        shop.database().execute("create table ledger (body text, build text, driver text);"
+                + "grant all on ledger to clerk");
         run("cp -R setup/example shop; mkdir shop/drivers; cp deploy/sample.jar orders.p12 trust.p12 shop; "
                 + "mv deploy/postgresql.jar shop/drivers");
         shop.change(FILE, "(1414)", "(" + shop.site().mqPort() + ")");
@@ -122,7 +123,7 @@ final class DescribedShop implements AutoCloseable {
 
     void replaceTheDriver() throws IOException {
         try (FileSystem jar = FileSystems.newFileSystem(shop.file(DRIVER))) {
-            Files.writeString(jar.getPath("fixes.txt"), "a newer driver");
+            Files.writeString(jar.getPath("org/postgresql/geometric/fixes.txt"), "a newer driver");
         }
     }
 

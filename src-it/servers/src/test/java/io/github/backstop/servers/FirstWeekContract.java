@@ -123,28 +123,26 @@ abstract class FirstWeekContract {
     }
 
     private void replaceTheDriver() throws Exception {
+        assertThat(orders.next("driver", "REFUNDS")).isEqualTo("first");
         team.replaceTheDriver();
         install("");
         assertAllIsWell();
         assertThat(retryFor()).isEqualTo("60");
-        assertThat(shop.processesOf(server()).stream()
-                .flatMap(process -> team.run("lsof -Fn -p " + process.pid()).lines())
-                .filter(line -> line.matches("n.*/postgresql[^/]*\\.jar.*"))).isNotEmpty().allSatisfy(line ->
-                        assertThat(Path.of(line.substring(1))).hasSameBinaryContentAs(shop.file(DescribedShop.DRIVER)));
+        assertThat(orders.next("driver", "REFUNDS")).isEqualTo("fixed");
     }
 
     private void releaseAndGoBack() throws Exception {
         List<String> others = List.of(ORDERS, RETURNS);
         team.release("REFUNDS", 2);
         sparing(others, () -> install(""));
-        assertThat(orders.buildThatReads("REFUNDS")).isEqualTo("2");
+        assertThat(orders.next("build", "REFUNDS")).isEqualTo("2");
 
         team.release("REFUNDS", 3, FailingStartBean.class);
         sparing(others, this::failToInstall);
-        assertThat(orders.buildThatReads("REFUNDS")).isEqualTo("2");
+        assertThat(orders.next("build", "REFUNDS")).isEqualTo("2");
 
         sparing(others, () -> install("--previous"));
-        assertThat(orders.buildThatReads("REFUNDS")).isEqualTo("1");
+        assertThat(orders.next("build", "REFUNDS")).isEqualTo("1");
         team.release("REFUNDS", 1);
     }
 

@@ -217,10 +217,8 @@ final class Installation implements AutoCloseable {
         }
     }
 
-    /** Returns the processes of this test's copy of a server, which detach themselves from the command. */
     List<ProcessHandle> processesOf(String server) {
-        String home = file(server) + "/";
-        return ProcessHandle.allProcesses().filter(one -> one.info().commandLine().orElse("").contains(home)).toList();
+        return site.processesOf(server);
     }
 
     List<String> rows() throws SQLException {

@@ -70,6 +70,12 @@ public record Site(Path directory, int mqPort, List<Provider> providers, Edition
         }
     }
 
+    /** Returns the processes of a server that was copied here, which detach themselves from their command. */
+    List<ProcessHandle> processesOf(String copy) {
+        String home = directory.resolve(copy) + "/";
+        return ProcessHandle.allProcesses().filter(one -> one.info().commandLine().orElse("").contains(home)).toList();
+    }
+
     /** An installed server. */
     public static Path server(String name) {
         return Path.of(System.getProperty("servers.directory"), name).toAbsolutePath();

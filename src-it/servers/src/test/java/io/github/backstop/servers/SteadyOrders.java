@@ -51,12 +51,12 @@ final class SteadyOrders implements AutoCloseable {
         queues.forEach(queue -> assertThat(shop.queues().depth(queue + ".BOQ")).as(queue + ".BOQ").isZero());
     }
 
-    /** Returns the build of the application that takes the queue's next message. */
-    String buildThatReads(String queue) throws SQLException {
+    /** Returns the {@code build} or the {@code driver} with which the queue's next message is stored. */
+    String next(String column, String queue) throws SQLException {
         String body = sendToEach().stream().filter(one -> one.startsWith(queue)).reduce((first, second) -> second)
                 .orElseThrow();
         assertNoneLostOrDoubled();
-        return shop.database().query("select build from ledger where body = ?", body).get(0);
+        return shop.database().query("select " + column + " from ledger where body = ?", body).get(0);
     }
 
     @Override
