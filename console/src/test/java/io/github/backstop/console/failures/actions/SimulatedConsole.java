@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.concurrent.Future;
 import java.util.function.Consumer;
 import javax.management.JMException;
@@ -62,6 +63,8 @@ final class SimulatedConsole implements JobThreads, SimulatedDatabase.Link, Auto
                     case "getNextAttempt" -> "";
                     case "getCommitted", "getRolledBack", "getMoved" -> (Object) 0L;
                     case "getActiveSessions" -> (Object) 0;
+                    case "getWatchedQueues" -> List.of();
+                    case "refreshWatchedQueues" -> null;
                     default -> throw new AssertionError("the simulation lacks " + method.getName());
                 });
         try {

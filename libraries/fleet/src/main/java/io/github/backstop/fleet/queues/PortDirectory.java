@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.NoSuchElementException;
 import javax.management.InstanceNotFoundException;
 import javax.management.MBeanServer;
+import javax.management.RuntimeErrorException;
 import javax.management.RuntimeMBeanException;
 
 /** Finds this server's ports in JMX, and opens sessions through them. */
@@ -134,10 +135,12 @@ public final class PortDirectory {
         return PortBean.proxy(server, bean.name(port), bean.declaration(), thrown -> failure(port, thrown));
     }
 
-    /** To a job or the index, a port that has gone is one that refuses. A bad argument stays what it is. */
+    /** To a job or the index, a port that has gone is one that refuses. Bad arguments and Errors stay as they are. */
     private static RuntimeException failure(String port, Throwable thrown) {
         if (thrown instanceof InstanceNotFoundException) {
             return new PortRefusedException("port " + port + " is no longer deployed");
+        } else if (thrown instanceof RuntimeErrorException error) {
+            return error; // the proxy unwraps it
         }
         Throwable own = thrown instanceof RuntimeMBeanException ? thrown.getCause() : thrown;
         return own instanceof IllegalStateException ? new PortRefusedException(own) : PortBean.failure(port, own);
