@@ -8,6 +8,7 @@ import io.github.backstop.port.failure.FailedDelivery;
 import io.github.backstop.port.failure.FailureCause;
 import io.github.backstop.port.failure.Fingerprint;
 import io.github.backstop.port.journal.JournalRecorder;
+import io.github.backstop.port.journal.RepeatedDelivery;
 import io.github.backstop.port.verdict.PoisonPolicy;
 import io.github.backstop.port.verdict.RequeueRule;
 import io.github.backstop.port.verdict.Verdict;
@@ -17,6 +18,7 @@ import io.github.backstop.requeue.jms.JmsTraits;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
 import java.time.Instant;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -40,10 +42,17 @@ final class BackoutGuard {
         this.bean = bean;
         this.settings = settings;
         policy = PoisonPolicy.moving(new RequeueRule(settings.threshold(), settings.backoutQueue()));
+        JournalRecorder.OF_THIS_SERVER.open();
     }
 
-    /** One delivery that has begun. @param number the first is 1 */
-    record Delivery(String messageId, Fingerprint fingerprint, int number, DeliveryLedger ledger, Message message) {
+    /**
+     * One delivery that has begun.
+     *
+     * @param number   the first is 1
+     * @param repeated whether the message may have failed before, also before a resend
+     */
+    record Delivery(String messageId, Fingerprint fingerprint, int number, DeliveryLedger ledger, Message message,
+            boolean repeated) {
         /** Differs between messages that share an id, as they may on IBM MQ. */
         String key() {
             return fingerprint.key(messageId);
@@ -58,11 +67,13 @@ final class BackoutGuard {
     Delivery begin(Message message) throws JMSException {
         String id = JmsTraits.idOf(message);
         DeliveryLedger counting = ProviderNames.overcounts(message) ? ownCountOnly : ledger;
-        Fingerprint fingerprint = Fingerprint.of(JmsTraits.ifNeeded(id, message));
+        Map<String, String> traits = JmsTraits.ifNeeded(id, message);
+        Fingerprint fingerprint = Fingerprint.of(traits);
         // Equal messages without an id would share one count, so only the provider's is used for them.
         String counted = id.equals(JmsTraits.NO_ID) ? null : fingerprint.key(id);
         int number = publications.limit(message, counting.begun(counted, deliveryCount(message)));
-        return new Delivery(id, fingerprint, number, counting, message);
+        return new Delivery(id, fingerprint, number, counting, message,
+                number > 1 || JournalRecorder.OF_THIS_SERVER.mayHaveFailed(id, traits));
     }
 
     /** Whether the bean must not see the message any more (A5); the delivery then does not count. */
@@ -75,6 +86,20 @@ final class BackoutGuard {
     }
 
     void succeeded(Delivery delivery) {
+        forget(delivery);
+        if (delivery.repeated) {
+            JournalRecorder.OF_THIS_SERVER.committed("",
+                    new RepeatedDelivery(delivery.messageId, delivery.fingerprint, delivery.number), Instant.now());
+        }
+    }
+
+    /** @param where follows the message's id in a sentence */
+    void moved(Delivery delivery, String where) {
+        forget(delivery);
+        JournalRecorder.OF_THIS_SERVER.moved("", delivery.messageId, where, Instant.now());
+    }
+
+    private void forget(Delivery delivery) {
         delivery.ledger.forget(delivery.key());
         history.forget(delivery.key());
     }

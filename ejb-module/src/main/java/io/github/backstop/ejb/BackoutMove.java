@@ -84,9 +84,9 @@ final class BackoutMove {
     }
 
     private void moved(BackoutGuard.Delivery delivery, Step.Commit where) {
-        EjbMessage.MOVED.log(guard.bean(), delivery.messageId(),
-                RequeueText.of(where, guard.rule()) + guard.causeText(delivery));
-        guard.succeeded(delivery);
+        String text = RequeueText.of(where, guard.rule());
+        EjbMessage.MOVED.log(guard.bean(), delivery.messageId(), text + guard.causeText(delivery));
+        guard.moved(delivery, text);
     }
 
     private MessageNotMovedException notMoved(BackoutGuard.Delivery delivery, String why, Throwable cause) {

@@ -280,9 +280,34 @@ class BackoutInterceptorTest {
         deliver(new Guarded(), message(1, Map.of()), true);
         deliver(new Guarded(), message(2, Map.of()), false);
 
-        assertThat(new JournalQueue(ManagementFactory.getPlatformMBeanServer()).take(JournalQueue.CAPACITY))
-                .filteredOn(entry -> entry.contains(id)).singleElement().satisfies(entry -> assertThat(entry)
-                        .containsSequence("bean", Guarded.class.getName())
-                        .containsSequence("text", "java.lang.IllegalStateException: no stock"));
+        assertThat(journalled()).satisfiesExactly(
+                failure -> assertThat(failure).containsSequence("bean", Guarded.class.getName())
+                        .containsSequence("text", "java.lang.IllegalStateException: no stock"),
+                commit -> assertThat(commit).containsSequence("kind", "COMMIT"));
+    }
+
+    @Test
+    void soDoAMoveAndTheCommitAfterAResend() throws Exception {
+        for (int count = 1; count <= 3; count++) {
+            deliver(new Guarded(), message(count, Map.of()), true);
+        }
+        deliver(new Guarded(), message(1, Map.of()), false);
+
+        List<List<String>> entries = journalled();
+
+        assertThat(entries).extracting(entry -> entry.get(1)).containsExactly("FAILURE", "FAILURE", "MOVE", "COMMIT");
+        assertThat(entries.get(2)).anyMatch(field -> field.contains("was moved to backout queue BOQ"));
+    }
+
+    @Test
+    void aMessageThatNeverFailedDoesNot() throws Exception {
+        deliver(new Guarded(), message(1, Map.of()), false);
+
+        assertThat(journalled()).isEmpty();
+    }
+
+    private List<List<String>> journalled() {
+        return new JournalQueue(ManagementFactory.getPlatformMBeanServer()).take(JournalQueue.CAPACITY).stream()
+                .filter(entry -> entry.contains(id)).toList();
     }
 }

@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.fleet.journal;
 
+import io.github.backstop.port.journal.EarlyCommits;
 import io.github.backstop.port.journal.FailureFilter;
+import io.github.backstop.port.journal.JournalQueue;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -23,6 +25,7 @@ final class FailureFeed {
     private record Row(long id, String messageId, String putTimeHash) { }
 
     private final FailureFilter filter;
+    private final EarlyCommits early;
     private final boolean shared;
     private Instant due = Instant.MIN;
     private Instant fillDue = Instant.MAX;
@@ -33,14 +36,20 @@ final class FailureFeed {
     private long top;
     private long previousTop;
 
-    FailureFeed(FailureFilter filter, boolean shared) {
-        this.filter = filter;
+    FailureFeed(JournalQueue queue, boolean shared) {
+        filter = queue.failed();
+        early = queue.early();
         this.shared = shared;
     }
 
     /** Returns whether a reading is under way, so that the next step should follow at once. */
     boolean isReading() {
         return next > floor;
+    }
+
+    /** Returns whether the filter has had every failure of the journal since it was last empty. */
+    boolean isComplete() {
+        return !fillDue.equals(Instant.MAX);
     }
 
     boolean isDue(Instant now) {
@@ -58,7 +67,7 @@ final class FailureFeed {
             page.forEach(row -> filter.add(row.messageId(), row.putTimeHash()));
             next = page.size() < STEP ? floor : page.get(STEP - 1).id() - 1;
         }
-        if (!isReading() && fillDue.equals(Instant.MAX)) {
+        if (!isReading() && !isComplete()) {
             fillOfJournal = filter.fill();
             fillDue = now.plus(FILL_INTERVAL);
         }
@@ -70,11 +79,12 @@ final class FailureFeed {
         if (!now.isBefore(fillDue)) {
             fillDue = now.plus(FILL_INTERVAL);
             if (filter.fill() > fillOfJournal + GROWTH) {
+                early.begin();
                 filter.clear();
                 fillDue = Instant.MAX;
             }
         }
-        boolean readsAll = fillDue.equals(Instant.MAX) || newest < top; // a restored journal has lower ids
+        boolean readsAll = !isComplete() || newest < top; // a restored journal has lower ids
         floor = readsAll ? 0 : shared ? previousTop : newest;
         previousTop = readsAll ? newest : top;
         top = newest;

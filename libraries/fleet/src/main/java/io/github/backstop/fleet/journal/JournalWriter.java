@@ -55,7 +55,7 @@ final class JournalWriter {
             Clock clock) {
         this.queue = queue;
         this.settings = settings;
-        feed = new FailureFeed(queue.failed(), !settings.dataSource().isEmpty());
+        feed = new FailureFeed(queue, !settings.dataSource().isEmpty());
         this.database = database;
         this.backlog = backlog;
         this.clock = clock;
@@ -100,6 +100,7 @@ final class JournalWriter {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
+        queue.early().begin();
         backlog.close();
     }
 
@@ -147,6 +148,9 @@ final class JournalWriter {
                     feed.step(connection, clock.instant());
                     return null;
                 });
+            }
+            if (feed.isComplete()) {
+                queue.early().release();
             }
             if (!announced) {
                 JournalMessage.AVAILABLE.log(database.name());

@@ -2,6 +2,7 @@
 package io.github.backstop.fleet.journal;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.github.backstop.fleet.journal.JournalEntry.Kind;
 import java.io.IOException;
@@ -51,6 +52,21 @@ abstract class MessageWayContract {
         assertThat(IntStream.range(2000, 4000)).noneMatch(i -> commit(PORT, "ID:" + i, "t" + i, "a", 1));
         List.of(0, 199, 200, 1199).forEach(i -> commit(PORT, "ID:" + i, "t" + i, "a", 1));
         assertThat(committed()).containsExactly("ID:1199", "ID:200", "ID:199", "ID:0");
+    }
+
+    @Test
+    void aCommitBeforeTheConsoleHasStartedEndsTheHistoryToo() {
+        console.ports.failed(TestConsole.key("ID:failed", "10", "a"), 1, "no");
+        console.close();
+        console = new TestConsole("one", store(), directory);
+        console.ports.event(PORT, "BSTP0001I", "started");
+
+        IntStream.range(0, 6000).forEach(i -> commit(PORT, "ID:" + i, "t" + i, "a", 1));
+        commit(PORT, "ID:failed", "10", "a", 1);
+        console.deploy();
+
+        await().untilAsserted(() -> assertThat(committed()).containsExactly("ID:failed"));
+        assertThat(console.journal.status().dropped()).isZero();
     }
 
     @Test
@@ -141,4 +157,6 @@ abstract class MessageWayContract {
         return console.written().history(HistoryQuery.latest(100).kinds(Kind.COMMIT)).stream()
                 .map(JournalEntry::messageId).toList();
     }
+
+
 }

@@ -48,6 +48,11 @@ public final class FailureFilter {
         return has(messageId.hashCode()) || (putTime != null && has(Fingerprint.checksum(putTime)));
     }
 
+    boolean mayHave(String messageId, Fingerprint fingerprint) {
+        String putTimeHash = fingerprint.hashOf(PUT_TIME);
+        return has(messageId.hashCode()) || (!putTimeHash.isEmpty() && has(HexFormat.fromHexDigits(putTimeHash)));
+    }
+
     private void add(int key) {
         for (int i = 0; i < BITS_PER_KEY; i++) {
             int bit = bit(key, i);

@@ -34,12 +34,18 @@ public final class JournalQueue {
     private final Queue<Object> entries;
     private final Map<String, Object> state;
     private final FailureFilter failed;
+    private final EarlyCommits early;
 
     @SuppressWarnings("unchecked") // JMX proxies have no type arguments
     public JournalQueue(MBeanServer server) {
         entries = SharedObjects.named(server, NAME + "entries", Queue.class, new ArrayBlockingQueue<>(CAPACITY));
         state = SharedObjects.named(server, NAME + "state", Map.class, new ConcurrentHashMap<>());
         failed = new FailureFilter((AtomicLongArray) state.computeIfAbsent(FAILED, any -> FailureFilter.newWords()));
+        early = new EarlyCommits(this, state);
+    }
+
+    public EarlyCommits early() {
+        return early;
     }
 
     /** Returns what this server knows of failed messages. Its ports add their own, and the console all others. */
