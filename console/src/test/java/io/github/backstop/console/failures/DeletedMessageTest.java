@@ -71,6 +71,19 @@ class DeletedMessageTest extends Incident {
     }
 
     @Test
+    void aDeleteIsUndoneOnceEachOfItsMessagesIsRestored() throws Exception {
+        List<String> ids = deleteOrders(2);
+        String delete = jobs.recent().jobs().get(0).id();
+
+        jobs.restore(ids.get(0), OPERATOR);
+        assertThat(jobs.status(delete).undoneBy()).isEmpty();
+        JobStatus last = jobs.restore(ids.get(1), OPERATOR);
+
+        assertThat(jobs.status(delete).undoneBy()).isEqualTo(last.id());
+        assertThat(jobs.status(delete).undoUntil()).isEmpty();
+    }
+
+    @Test
     void oneThatCouldNotBeRestoredIsNotPurgedThoughOthersHaveItsId() throws Exception {
         sender.put("BOQ", 3, i -> Sender.withSharedId(Sender.text("order " + i)));
         String shared = list(MessageQuery.ALL).get(0).messageId();

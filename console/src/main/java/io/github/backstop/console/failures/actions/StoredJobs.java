@@ -32,11 +32,14 @@ final class StoredJobs {
     private static final String EXPIRED = "(state = 'RUNNING' and renewed_at <= " + Sql.ago(LEASE) + ")";
     private static final String FOLLOW_UPS = " from backstop_job_followup f join backstop_job u on u.id = f.job "
             + "where f.kept_job = j.id";
+    private static final String UNDOS = FOLLOW_UPS + " and u.exact_action = 'UNDO' and u.done > 0";
     /** An undo of 0.14.0 is no follow-up, and is known only by undone_by. */
     private static final String SELECT = "select j.*, current_timestamp as read_at, "
             + "exists (select 1 from backstop_job_followup f where f.job = j.id) as follows, "
             + "(select count(*)" + FOLLOW_UPS + ") as follow_ups, "
             + "(select max(u.renewed_at)" + FOLLOW_UPS + " and u.state = 'RUNNING') as followed_at, "
+            + "case when j.state = 'DONE' and j.done = (select sum(u.done)" + UNDOS + ") "
+            + "then (select u.id" + UNDOS + " order by u.started_at desc limit 1) else '' end as restored_by, "
             + "coalesce((select sum(u.done)" + FOLLOW_UPS + "), "
             + "(select u.done from backstop_job u where u.id = j.undone_by), 0) as taken_out from backstop_job j ";
     /** Ends each element of a list in a column. No queue or port has it in its name. */
@@ -46,9 +49,10 @@ final class StoredJobs {
      * What undos and purges have done with a job's messages.
      *
      * @param undoneBy the latest undo of all its messages; usually empty
+     * @param restoredBy the undo that brought back the last of its messages, if all are back
      * @param takenOut the messages that they are known to have taken off the trash queue
      */
-    record FollowUps(int count, boolean running, String undoneBy, int takenOut) {
+    record FollowUps(int count, boolean running, String undoneBy, String restoredBy, int takenOut) {
     }
 
     /**
@@ -85,7 +89,8 @@ final class StoredJobs {
 
         /** A purge is not resumed, because a new one first checks what is due. */
         JobStatus status() {
-            return definition.status(position, renewed, server, !isPurge && !isUndone(), followUps.undoneBy(),
+            String undo = isUndone() ? followUps.undoneBy() : followUps.restoredBy();
+            return definition.status(position, renewed, server, !isPurge && !isUndone(), undo,
                     mayKeep() > 0 && !followUps.running());
         }
     }
@@ -273,7 +278,7 @@ final class StoredJobs {
                 row.getInt("next_item"), row.getInt("announced_until"), row.getInt("seen"));
         FollowUps followUps = new FollowUps(row.getInt("follow_ups"),
                 Sql.instant(row, "followed_at").filter(abandonedUntil::isBefore).isPresent(),
-                row.getString("undone_by"), row.getInt("taken_out"));
+                row.getString("undone_by"), row.getString("restored_by"), row.getInt("taken_out"));
         return new Job(definition, position, row.getString("acting_operator"), row.getString("server"), renewed, readAt,
                 row.getBoolean("cancelled"), row.getBoolean("follows") && definition.destroys(), followUps);
     }
