@@ -22,6 +22,10 @@
           <p class="quiet">This assumes that the queue has a BOQNAME. To see what happens without one, choose
             "Does not exist" for the backout queue under More values.</p>
         @endif
+        @if(page.assumesDeadLetterQueue())
+          <p class="quiet">This assumes that the queue manager has a DEADQ. To see what happens without one, choose
+            "Does not exist" for the dead-letter queue under More values.</p>
+        @endif
         <ol class="stages" aria-label="Deliveries">
           @for(Stage stage : answer.stages())<li><span class="${stage.tone()}">${stage.text()}</span></li>@endfor
         </ol>

@@ -19,6 +19,7 @@ public class ExplainServlet extends ViewServlet {
 
     private static final String QUEUE = "<your queue>";
     private static final String BACKOUT_QUEUE = "<your backout queue>";
+    private static final String DEAD_LETTER_QUEUE = "<your dead-letter queue>";
 
     @Inject transient Explanations explanations;
 
@@ -32,6 +33,10 @@ public class ExplainServlet extends ViewServlet {
         /** Returns whether the outcome rests on a backout queue that nobody has entered. */
         public boolean assumesBackoutQueue() {
             return answer.filter(known -> known.outcome().contains(BACKOUT_QUEUE)).isPresent();
+        }
+
+        public boolean assumesDeadLetterQueue() {
+            return answer.filter(known -> known.outcome().contains(DEAD_LETTER_QUEUE)).isPresent();
         }
 
         /** A value that was typed must not be folded away. */
@@ -50,6 +55,9 @@ public class ExplainServlet extends ViewServlet {
             // Whoever enters only a threshold asks when the message is moved, and not what happens if it cannot be.
             if (Stream.of("BOQNAME", "backoutRequeueQueue", "DEADQ").map(typed::get).allMatch(String::isBlank)) {
                 typed.put("BOQNAME", BACKOUT_QUEUE);
+            }
+            if (typed.get("DEADQ").isBlank()) {
+                typed.put("DEADQ", DEAD_LETTER_QUEUE);
             }
         }
         return new View("explain", new Page(visit, visit.link().parameters().isEmpty() ? Optional.empty()

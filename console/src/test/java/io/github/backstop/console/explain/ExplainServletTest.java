@@ -112,11 +112,13 @@ class ExplainServletTest {
         assertThat(explainWithTheRealRules(Map.of("maximumRetries", "5", "BOTHRESH", "3")))
                 .contains("Delivery 3 fails", "Moved to &lt;your backout queue&gt;",
                         "assumes that the queue has a BOQNAME")
-                .doesNotContain("port stops (", "INPUT");
+                .doesNotContain("port stops (", "INPUT", "NO_DEAD_LETTER_QUEUE");
         assertThat(get(Map.of("maximumRetries", "5", "BOTHRESH", "3", "DEADQ", "DLQ"))).contains("Moved to DLQ")
                 .doesNotContain("your backout queue");
         assertThat(get(Map.of("maximumRetries", "5", "BOTHRESH", "3", "backoutQueueReason", "2085")))
-                .contains("No queue accepts it");
+                .contains("Moved to &lt;your dead-letter queue&gt;", "that the queue manager has a DEADQ");
+        assertThat(get(Map.of("maximumRetries", "5", "BOTHRESH", "3", "backoutQueueReason", "2085",
+                "deadLetterQueueReason", "2085"))).contains("No queue accepts it");
         assertThat(get(Map.of("maximumRetries", "5"))).contains("Port stops").doesNotContain("INPUT", "assumes");
     }
 
