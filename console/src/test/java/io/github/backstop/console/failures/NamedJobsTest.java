@@ -98,7 +98,7 @@ class NamedJobsTest extends Incident {
         sender.put("OTHER", 5, i -> Sender.text("m" + i));
 
         assertThat(console.send(MOVE + "OTHER&target=REFUNDS&most=2")).startsWith("200")
-                .contains("move of queue OTHER: 2 messages");
+                .contains("move of queue OTHER to REFUNDS: 2 messages");
         assertThat(console.send(MOVE + "OTHER&target=REFUNDS")).startsWith("409").contains("1 of 3", "MQRC_Q_FULL");
         assertThat(console.send(MOVE + "OTHER&target=RETURNS@QM1")).startsWith("409");
         assertThat(console.send(MOVE + "OTHER&target=ORDERS.TRASH")).startsWith("409").contains("is a trash queue");
