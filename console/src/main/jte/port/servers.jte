@@ -27,7 +27,7 @@
             ${port.figures().activeSessions()} of ${port.figures().maximumSessions()}</td>
           <td class="fill">
             @if(!port.condition().kind().isHealthy())
-              !{Diagnosis diagnosis = Diagnoses.of(port);}
+              !{Diagnosis diagnosis = Diagnoses.of(page.row().name(), port);}
               @template.part.sentence(Diagnosis.sentence(diagnosis.problem()))
               @if(page.row().diagnoses().stream().map(Diagnosis::cause).noneMatch(diagnosis.cause()::equals))
                 <bdi class="quiet">${page.row().brief(Format.unqualified(diagnosis.cause()))}</bdi>

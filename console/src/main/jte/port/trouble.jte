@@ -32,8 +32,12 @@
   </section>
 @endfor
 @if(!port.isMissing())
-  @if(page.row().advice().isPresent())
-    <p class="notice warn" data-key="advice"><bdi>${page.row().advice().get()}</bdi></p>
+  @if(row.port().missingQueue().isKnown())
+    <section class="notice stack warn" data-key="advice">
+      <h2 class="toned"><bdi>${PortStory.capital(row.port().missingQueue().problem())}</bdi></h2>
+      <p>No failed message can be moved there.</p>
+      @template.part.fix("Next:", row.port().missingQueue().fix().steps())
+    </section>
   @endif
   @if(page.row().unknownDepths().isPresent())
     <p class="notice idle" data-key="depths"><bdi>${page.row().unknownDepths().get()}</bdi></p>

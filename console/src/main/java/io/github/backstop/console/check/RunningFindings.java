@@ -33,7 +33,7 @@ final class RunningFindings {
         List<Finding> found = new ArrayList<>();
         if (!condition.kind().isHealthy()) {
             found.add(finding(rule(condition), subject, "its condition is " + condition.label() + ": ",
-                    Diagnoses.of(here), !condition.status().cause().isEmpty()));
+                    Diagnoses.of(port, here), !condition.status().cause().isEmpty()));
         }
         long readers = servers.stream().filter(server -> server.condition().kind() != Condition.STANDBY).count();
         if (readers > 1) {
@@ -56,9 +56,9 @@ final class RunningFindings {
     private static Finding finding(Rule rule, String subject, String start, Diagnosis diagnosis, boolean quotes) {
         String text = start + diagnosis.problem() + "; " + diagnosis.outlook();
         if (quotes || diagnosis.cause().isEmpty()) {
-            return rule.of(subject, text, diagnosis.action()).because(diagnosis.cause());
+            return rule.of(subject, text, diagnosis.fix()).because(diagnosis.cause());
         }
-        return rule.of(subject, text + "; " + diagnosis.cause(), diagnosis.action());
+        return rule.of(subject, text + "; " + diagnosis.cause(), diagnosis.fix());
     }
 
     static List<Finding> ofFleet(Fleet fleet, FleetView view, boolean wholeFleet) {
@@ -104,6 +104,6 @@ final class RunningFindings {
         return FleetServer.gone(view.servers()).stream()
                 .map(server -> Finding.unchecked("server " + server.name(), "everything, because it has been silent "
                         + "since " + server.lastSeen(),
-                        GoneServers.diagnosis(server).action())).toList();
+                        GoneServers.diagnosis(server).fix())).toList();
     }
 }

@@ -75,6 +75,27 @@ class GroupFailuresTest extends Incident {
     }
 
     @Test
+    void aStoppedPortIsReadyToStartOnceNoMemberHasItsMessage() throws Exception {
+        second.mqsc("ALTER QLOCAL(ORDERS) BOTHRESH(0)");
+        deploy("STARTED", "60");
+        try (Sender other = new Sender(second.port())) {
+            other.put("ORDERS", Sender.text("poison"));
+        }
+        ListenerPortMXBean port = await().until(() -> Ports.port("LP.ORDERS"),
+                known -> known.getStoppedBy().equals("POISON") && known.getState().equals("STOPPED"));
+        assertThat(List.of(traitsAfterPoll(port), traitsAfterPoll(port))).noneMatch(all -> all.contains("GONE"));
+
+        await().ignoreExceptions().untilAsserted(() -> second.mqsc("CLEAR QLOCAL(ORDERS)"));
+
+        await().until(() -> traitsAfterPoll(port).contains("MESSAGE_GONE"));
+    }
+
+    private static String traitsAfterPoll(ListenerPortMXBean port) {
+        port.refreshWatchedQueues(0, 10_000);
+        return port.getStatus().get("traits");
+    }
+
+    @Test
     void aPortThatNeverRanListsDeletesAndRestoresOnBothMembers() throws Exception {
         System.setProperty(TRASH_QUEUE, "OTHER");
         deploy("STOPPED", "60");

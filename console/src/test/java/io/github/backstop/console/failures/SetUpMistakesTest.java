@@ -63,7 +63,8 @@ class SetUpMistakesTest extends Incident {
 
         await().untilAsserted(() -> assertThat(console.overview())
                 .contains("Backout queue LATER does not exist on QM1; DEFINE QLOCAL", "badge warn\">Started"));
-        assertThat(console.page("LP.ORDERS")).contains("Backout queue LATER does not exist");
+        assertThat(console.page("LP.ORDERS")).contains("Backout queue LATER does not exist",
+                "<code>DEFINE QLOCAL('LATER')</code>");
 
         queueManager.mqsc("DEFINE QLOCAL(LATER)");
 

@@ -2,6 +2,7 @@
 package io.github.backstop.fleet.member;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 import static org.awaitility.Awaitility.await;
 
 import io.github.backstop.fleet.journal.SharedPostgres;
@@ -14,6 +15,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -125,6 +127,30 @@ class AlertTablesTest {
             assertThat(ports).filteredOn(port -> port.name().equals("LP.REFUNDS"))
                     .flatExtracting(port -> Diagnoses.of(port, port.worst()).brief()).last().asString()
                     .contains("waiting for database shop", "delete /srv/shop/backstop/shop.database");
+        }
+    }
+
+    /**
+     * On "one", an operator had moved the message that stopped LP.ORDERS, LP.REFUNDS waited at a value that is no
+     * number, and the user of LP.RETURNS lacked an authority. Another server had asked for the queues of LP.ORDERS.
+     */
+    @Test
+    void anotherServerReadsTheCountsRemediesAndAlertsOfOne() throws Exception {
+        try (TestServer later = open("0.15.0/postgres.sql", "one", "later");
+                WebhookReceiver chat = new WebhookReceiver(); Watch watch = later.watch(chat.settings(0))) {
+            POSTGRES.sql("update backstop_port_queues set read_at = now() + interval '1 hour'");
+            IntStream.range(0, 5).forEach(more -> look(watch));
+            List<FleetPort> ports = later.fleet.view().ports();
+
+            assertThat(chat.events()).as("only the server that asked is new").containsExactly("server_gone firing two");
+            assertThat(ports).extracting(FleetPort::name, port -> port.figures().movedByOperators(),
+                    port -> Diagnoses.of(port, port.worst()).code()).containsExactly(tuple("LP.ORDERS", 1L, "start"),
+                            tuple("LP.REFUNDS", 0L, "read-and-move"), tuple("LP.RETURNS", 0L, "remedy-61fdad13+start"));
+            assertThat(Diagnoses.of(ports.get(0)).get(0).problem()).isEqualTo("ready to start");
+            assertThat(Diagnoses.of(ports.get(2)).get(0).fix().commands()).containsExactly("backstop doctor");
+            QueueReport report = await().until(() -> later.fleet.queuesElsewhere(Set.of("LP.ORDERS")),
+                    found -> !found.isEmpty()).get("LP.ORDERS");
+            assertThat(report.figures().polledAt()).contains(Instant.parse("2027-01-09T09:23:45.785746Z"));
         }
     }
 

@@ -131,7 +131,7 @@ record DetailsReading(GuardedState guarded, Consumer consumer, PortState shown) 
             return Fault.NONE;
         }
         // Recovery has one thread, which waits for one thing at a time.
-        return new Fault("", waits.get(0).summary() + "; " + waits.get(0).remedy());
+        return new Fault("", waits.get(0).summary()).then(waits.get(0).remedy());
     }
 
     private Fault connectionFault() {
@@ -148,8 +148,8 @@ record DetailsReading(GuardedState guarded, Consumer consumer, PortState shown) 
         if (guarded.refusalIsCurrent) {
             return refused;
         }
-        return new Fault("before the latest start, " + refused.problem(),
-                refused.remedy() + "; if that is done, check that queue's other limits and authorities");
+        return refused.saying("before the latest start, " + refused.problem())
+                .then("if that is done, check that queue's other limits and authorities");
     }
 
     private FailureCause cause(List<Retry> failing) {

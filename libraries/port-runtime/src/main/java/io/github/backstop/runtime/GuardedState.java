@@ -6,6 +6,7 @@ import io.github.backstop.port.config.PortSettings;
 import io.github.backstop.port.event.PortEvent;
 import io.github.backstop.port.explain.SituationProperties.Subscription;
 import io.github.backstop.port.failure.FailedDelivery;
+import io.github.backstop.port.message.QueuedMessages;
 import io.github.backstop.port.state.PortIdentity;
 import io.github.backstop.port.state.PortState;
 import io.github.backstop.port.state.PortTransitions;
@@ -41,6 +42,7 @@ final class GuardedState {
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition deliveryLeft = lock.newCondition();
     final Deliveries deliveries;
+    final QueuedMessages messages;
     final StoppingMessage stoppingMessage;
     Throwable connectionFailure; // the last, or null
     Optional<FailedDelivery> failureBehindState = Optional.empty();
@@ -61,7 +63,8 @@ final class GuardedState {
         work = new SerialWork(identity.name(), builder.work);
         deliveries = new Deliveries(builder.ledger, clock, record);
         events.listen(deliveries.counts);
-        stoppingMessage = new StoppingMessage(builder.messages);
+        messages = builder.messages;
+        stoppingMessage = new StoppingMessage(messages);
         events.listen(stoppingMessage);
         state = new PortState.Stopped(now(), null, "it is being started for the first time");
     }

@@ -9,9 +9,11 @@ import io.github.backstop.platform.recovery.RecoveryWait;
 import io.github.backstop.port.event.HistoryEntry;
 import io.github.backstop.port.event.PortMessage;
 import io.github.backstop.port.failure.FailureCause;
+import io.github.backstop.port.message.WatchedQueues;
 import io.github.backstop.port.state.PortState;
 import io.github.backstop.port.status.Condition;
 import io.github.backstop.port.status.FailingMessages;
+import io.github.backstop.port.status.Fault;
 import io.github.backstop.port.status.PortStatus;
 import io.github.backstop.port.status.StatusDetails;
 import io.github.backstop.port.verdict.PortMode;
@@ -83,6 +85,7 @@ public final class PortHealth {
         List<Retry> group = failing ? new WaitingMessages(guarded, consumer.outages).largestGroup() : List.of();
         String cause = group.isEmpty() ? "" : group.get(0).cause();
         List<AwaitedResource> waits = recoveryWaits();
+        Fault missing = missingQueue();
         return guarded.read(() -> {
             Condition condition = condition(failing, waits);
             Sentence problem = problem(waits);
@@ -97,8 +100,15 @@ public final class PortHealth {
             fields.put("keepOrder", consumer.outages.mode().asMap().get("keepOrder"));
             fields.put(PortStatus.PLAIN_REASON, sentence().plain());
             fields.put(PortStatus.PLAIN_PROBLEM, problem.plain());
+            fields.putAll(missing.fields("missingQueue", "missingQueueRemedy"));
             return fields;
         });
+    }
+
+    /** Names a backout queue that does not exist. A port that does not run has a more urgent next step. */
+    public Fault missingQueue() {
+        return guarded.messages.watchedQueues().filter(any -> state() instanceof PortState.Started)
+                .map(WatchedQueues::advice).orElse(Fault.NONE);
     }
 
     private Condition condition(boolean failing, List<AwaitedResource> waits) {

@@ -41,6 +41,15 @@ public final class JmsQueueProbe implements QueueProbe {
         });
     }
 
+    @Override
+    public boolean misses(String messageId, QueuePoll poll) {
+        try {
+            return input().filter(queue -> !messages.has(queue, messageId)).isPresent();
+        } catch (MessageRefusedException notBrowsable) {
+            return false;
+        }
+    }
+
     /** A port that moves no messages needs no connection factory, so its absence deserves no warning. */
     private Optional<JmsPlace> input() {
         try {

@@ -8,6 +8,7 @@ import io.github.backstop.connector.authority.Feature;
 import io.github.backstop.connector.authority.Grantee;
 import io.github.backstop.connector.authority.Resource;
 import io.github.backstop.port.config.PortSettings;
+import io.github.backstop.port.explain.Remedy;
 import io.github.backstop.port.rules.DestinationFacts;
 import io.github.backstop.port.rules.Fact;
 import io.github.backstop.port.rules.OutageRules;
@@ -101,7 +102,7 @@ public final class ManagedQueue implements AutoCloseable {
         return source.destination().origin().durableQueue()
                 .filter(queue -> failure.reason() == CMQC.MQRC_NOT_AUTHORIZED && failure.text().contains(OPEN_FAILED))
                 .map(queue -> new Fault("its user may not open the subscription's queue to move a publication",
-                        "run " + grant(source.connections(), queue)));
+                        Remedy.of("run", grant(source.connections(), queue))));
     }
 
     private record AccessDenied(String grant) implements Fact {

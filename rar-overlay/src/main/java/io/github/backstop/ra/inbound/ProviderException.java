@@ -63,8 +63,8 @@ public final class ProviderException extends Exception implements ConnectProblem
 
     private static Fault cannotRead(ConnectionSettings connection, Throwable thrown, Optional<Fault> advice) {
         Fault why = explain(thrown, advice);
-        return new Fault("cannot read its queue" + (why.isKnown() ? where(connection) + ": " + why.problem()
-                : " on " + connection), why.remedy());
+        return why.saying("cannot read its queue" + (why.isKnown() ? where(connection) + ": " + why.problem()
+                : " on " + connection));
     }
 
     private static String where(ConnectionSettings connection) {

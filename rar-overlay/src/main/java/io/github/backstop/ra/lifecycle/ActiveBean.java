@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.lifecycle;
 
+import io.github.backstop.port.status.Fault;
 import io.github.backstop.runtime.jmx.LeftPort;
 import io.github.backstop.runtime.retention.LeftState;
 import jakarta.resource.spi.ActivationSpec;
@@ -22,7 +23,7 @@ public interface ActiveBean {
     boolean isRestored();
 
     /** What an administrator does to have it activated again. */
-    String redeployment();
+    Fault redeployment();
 
     LeftState state();
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.lifecycle;
 
+import io.github.backstop.port.status.Fault;
 import io.github.backstop.runtime.jmx.LeftPort;
 import io.github.backstop.runtime.retention.LeftState;
 import jakarta.resource.spi.ActivationSpec;
@@ -14,11 +15,15 @@ import java.lang.ref.WeakReference;
  * @param factory its server holds it for as long as the application is there
  * @param state   of its port
  * @param seen    its port as it was at last
- * @param remedy  what an administrator does to have it activated again
+ * @param advice  what an administrator does to have it activated again
  * @param thread  that has taken it away
  */
 record LeftEndpoint(WeakReference<MessageEndpointFactory> factory, ActivationSpec spec, String port,
-                    LeftState state, LeftPort seen, String remedy, Thread thread) {
+                    LeftState state, LeftPort seen, Fault advice, Thread thread) {
+
+    public String remedy() {
+        return advice.remedy();
+    }
 
     static LeftEndpoint of(ActiveBean bean) {
         return new LeftEndpoint(new WeakReference<>(bean.factory()), bean.spec(), bean.portName(), bean.state(),

@@ -49,7 +49,7 @@ final class WaitingEndpoints {
             return;
         }
         remove(endpoint);
-        waiting.put(endpoint, new Waiting(endpoint.seen().show(reason, endpoint.remedy())));
+        waiting.put(endpoint, new Waiting(endpoint.seen().show(reason, endpoint.advice())));
         watch();
     }
 

@@ -3,10 +3,12 @@ package io.github.backstop.ra.members;
 
 import io.github.backstop.port.message.QueueSample;
 import io.github.backstop.port.message.WatchedQueues;
+import io.github.backstop.port.status.Fault;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 
 /** The queue watches of all members of a group, which come and go with them. Thread safe. */
@@ -19,6 +21,7 @@ final class GroupWatch implements WatchedQueues {
 
     // guarded by this
     private final Map<Member, Running> watches = new LinkedHashMap<>();
+    private Optional<String> sought = Optional.empty();
     private boolean closed;
 
     GroupWatch(Roster roster, Function<Member, Running> start) {
@@ -31,7 +34,13 @@ final class GroupWatch implements WatchedQueues {
         List<Member> members = closed ? List.of() : roster.members();
         List.copyOf(watches.keySet()).stream().filter(member -> !members.contains(member))
                 .forEach(member -> watches.remove(member).stop().run());
-        members.forEach(member -> watches.computeIfAbsent(member, start));
+        members.forEach(member -> watches.computeIfAbsent(member, this::watch));
+    }
+
+    private Running watch(Member member) {
+        Running running = start.apply(member);
+        running.queues().lookFor(sought);
+        return running;
     }
 
     private synchronized List<WatchedQueues> all() {
@@ -50,9 +59,22 @@ final class GroupWatch implements WatchedQueues {
         all.forEach(watch -> watch.refresh(maxAge, wait));
     }
 
+    /** A stop that names no message may be older than the roster, and so come from a member that is not in it. */
     @Override
-    public String advice() {
-        return all().stream().map(WatchedQueues::advice).filter(advice -> !advice.isEmpty()).findFirst().orElse("");
+    public synchronized void lookFor(Optional<String> messageId) {
+        sought = messageId.filter(id -> !id.isEmpty());
+        all().forEach(watch -> watch.lookFor(sought));
+    }
+
+    @Override
+    public boolean hasMissedMessage() {
+        List<WatchedQueues> all = all();
+        return !all.isEmpty() && all.stream().allMatch(WatchedQueues::hasMissedMessage);
+    }
+
+    @Override
+    public Fault advice() {
+        return all().stream().map(WatchedQueues::advice).filter(Fault::isKnown).findFirst().orElse(Fault.NONE);
     }
 
     synchronized void close() {

@@ -8,6 +8,7 @@ import io.github.backstop.port.message.MessageRefusedException;
 import io.github.backstop.port.message.QueueDepth;
 import io.github.backstop.port.message.QueueSample;
 import io.github.backstop.port.message.WatchedQueues;
+import io.github.backstop.port.status.Fault;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -21,15 +22,18 @@ import java.util.stream.Stream;
 /** One port's share of a {@link QueueDepthWatch}. It has no samples until {@link QueueWatches#start} is called. */
 public final class PortWatch implements WatchedQueues {
 
+    static final Duration NOT_ASKED = Duration.ofMillis(Long.MAX_VALUE);
+
     private final String name;
     private final QueueProbe probe;
     private volatile Optional<QueueDepthWatch> watch = Optional.empty();
     private volatile List<QueueSample> samples = List.of();
     private volatile Set<Sentence> problems = Set.of();
-    private volatile String advice = "";
+    private volatile Fault advice = Fault.NONE;
     private volatile Optional<Sought> sought = Optional.empty();
     // guarded by the shared watch
-    boolean askedFor;
+    /** The lowest age that anybody has asked for since its last read. */
+    Duration wantedAge = NOT_ASKED;
     /** The number of its last read among those of the watch; 0 if it must be read next. */
     long turn;
 
@@ -67,7 +71,7 @@ public final class PortWatch implements WatchedQueues {
     }
 
     @Override
-    public String advice() {
+    public Fault advice() {
         return advice;
     }
 
@@ -90,12 +94,12 @@ public final class PortWatch implements WatchedQueues {
     List<QueueSample> poll(QueuePoll poll) {
         List<QueueSample> found = new ArrayList<>();
         Set<Sentence> failures = new LinkedHashSet<>();
-        String missing = "";
+        Fault missing = Fault.NONE;
         for (MessagePlace place : MessagePlace.values()) {
             try {
                 probe.sample(place, poll).ifPresent(found::add);
             } catch (MissingQueueException e) {
-                missing = e.getMessage();
+                missing = e.fault();
             } catch (RuntimeException e) {
                 failures.add(e instanceof MessageRefusedException refused ? refused.sentence()
                         : FailureCause.quoting(e.toString(), e));

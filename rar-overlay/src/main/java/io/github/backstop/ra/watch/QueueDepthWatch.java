@@ -11,6 +11,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -98,7 +99,7 @@ final class QueueDepthWatch {
 
     void refresh(PortWatch port, Duration maxAge, Duration wait) {
         synchronized (this) {
-            port.askedFor = true;
+            port.wantedAge = Collections.min(List.of(port.wantedAge, maxAge));
             allDue |= maxAge.isZero();
         }
         pollIfOlderThan(maxAge);
@@ -180,7 +181,7 @@ final class QueueDepthWatch {
         }
     }
 
-    /** Takes the port that has waited longest, of those that somebody asked for if there are any. */
+    /** Takes the port that has waited longest, of those whose figures are wanted freshest. */
     private synchronized Optional<PortWatch> take(List<PortWatch> unread) {
         progressAt = clock.instant();
         if (!allDue) {
@@ -190,10 +191,10 @@ final class QueueDepthWatch {
             allDue = false;
         }
         Optional<PortWatch> due = unread.stream().filter(port -> allDue || port.turn == 0 || budget.hasCredit())
-                .min(Comparator.comparing((PortWatch port) -> !port.askedFor).thenComparingLong(port -> port.turn));
+                .min(Comparator.comparing((PortWatch port) -> port.wantedAge).thenComparingLong(port -> port.turn));
         due.ifPresent(port -> {
             unread.remove(port);
-            port.askedFor = false;
+            port.wantedAge = PortWatch.NOT_ASKED;
             port.turn = ++turns;
         });
         return due;

@@ -106,6 +106,22 @@ class ManyPortsWatchTest {
     }
 
     @Test
+    void thePortOfAnOpenPageIsReadAtEachRefreshThoughTheOverviewAsksForAll() {
+        timers.remove().run();
+        PortWatch open = ports.get(150);
+        IntStream.range(0, 10).forEach(any -> refresh(ports));
+
+        for (int i = 0; i < 15; i++) {
+            now = now.plus(REFRESH);
+            open.refresh(REFRESH.minusMillis(500), Duration.ZERO);
+            ports.forEach(port -> port.refresh(REFRESH, Duration.ZERO));
+
+            assertThat(readAt(open)).isEqualTo(now);
+        }
+        assertThat(ports).filteredOn(port -> readAt(port).equals(now)).hasSizeLessThan(20);
+    }
+
+    @Test
     void aLostConnectionMakesAllFiguresUnknownAtOnce() {
         timers.remove().run();
         IntStream.range(0, 10).forEach(any -> refresh(ports));

@@ -8,6 +8,7 @@ import static org.awaitility.Awaitility.await;
 import io.github.backstop.port.management.ListenerPortMXBean;
 import io.github.backstop.ra.server.Ports;
 import io.github.backstop.ra.server.TestBean;
+import jakarta.jms.JMSContext;
 import java.util.List;
 import org.apache.activemq.artemis.api.core.ActiveMQAddressFullException;
 import org.apache.activemq.artemis.api.core.Message;
@@ -92,6 +93,32 @@ class ArtemisLossTest extends ArtemisSite {
                 .hasMessageContaining("queue ORDERS did not take it: jakarta.jms.")
                 .hasMessageNotContaining("card 4111");
         assertThat(broker.depth(BACKOUT)).isOne();
+    }
+
+    @Test
+    void aStoppedPortKnowsWhenAnotherProgramHasTakenItsMessage() throws Exception {
+        watchQueues();
+        Sample.text("poison").sendTo(broker, "ORDERS");
+        Sample.text("next").sendTo(broker, "ORDERS");
+        ListenerPortMXBean port = deploy("ORDERS", TestBean.forgetful("ORDERS", FAILS), spec -> {
+            spec.setBackoutThreshold("5");
+            spec.setMaximumRetries("1");
+        });
+        await().until(() -> port.getStoppedBy().equals("POISON") && port.getState().equals("STOPPED"));
+        await().until(() -> port.browseMessages("INPUT", 2).size() == 2);
+        assertThat(List.of(traitsAfterPoll(port), traitsAfterPoll(port))).noneMatch(all -> all.contains("GONE"));
+
+        try (JMSContext other = broker.factory().createContext()) {
+            assertThat(other.createConsumer(other.createQueue("ORDERS"),
+                    "JMSMessageID = '" + port.getLastFailedMessageId() + "'").receive()).isNotNull();
+        }
+
+        await().until(() -> traitsAfterPoll(port).contains("MESSAGE_GONE"));
+    }
+
+    private static String traitsAfterPoll(ListenerPortMXBean port) {
+        port.refreshWatchedQueues(0, 10_000);
+        return port.getStatus().get("traits");
     }
 
     private void limit(String queue, AddressSettings settings) {

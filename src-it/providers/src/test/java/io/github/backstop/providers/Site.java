@@ -83,6 +83,11 @@ abstract class Site<B extends Broker> {
         return stopped;
     }
 
+    /** Has the ports that are deployed from now on poll their queues. */
+    void watchQueues() {
+        adapter.setQueueWatchInterval("60");
+    }
+
     void send(String queue, List<Sample> samples) throws Exception {
         for (Sample sample : samples) {
             sample.sendTo(broker, queue);

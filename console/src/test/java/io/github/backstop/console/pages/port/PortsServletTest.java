@@ -15,6 +15,9 @@ import io.github.backstop.fleet.journal.Journal;
 import io.github.backstop.fleet.member.Fleet;
 import io.github.backstop.fleet.ports.PortActivity;
 import io.github.backstop.fleet.ports.Ports;
+import io.github.backstop.port.explain.Remedy;
+import io.github.backstop.port.status.Fault;
+import io.github.backstop.port.status.StatusDetails;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
@@ -267,11 +270,14 @@ class PortsServletTest {
 
     @Test
     void thePortsOwnAdviceIsTheNextStep() throws Exception {
-        new FakePort("a", "STOPPED").with("StoppedBy", "ADAPTER_STOPPED")
-                .with("Advice", "deploy the application again: asadmin disable shop; asadmin enable shop").in(server);
+        FakePort port = new FakePort("a", "STOPPED").with("StoppedBy", "ADAPTER_STOPPED");
+        StatusDetails.of(new Fault("", Remedy.of("deploy the application again:", "asadmin disable shop"))
+                .then(Remedy.run("asadmin enable shop"))).fields().forEach(port::withStatus);
+        port.in(server);
 
         assertThat(get("/ports"))
-                .contains("<b>Next:</b> <bdi>Deploy the application again: asadmin disable shop; asadmin enable shop");
+                .containsSubsequence("<b>Next:</b>", "deploy the application again:", "<code>asadmin disable shop<",
+                        "data-copy", "<code>asadmin enable shop<", "data-copy");
     }
 
     @Test

@@ -20,6 +20,7 @@ public class InvalidPropertyException extends IllegalArgumentException {
     private final String allowed;
     private final boolean needsRestart;
     private final transient Sentence sentence;
+    private String command = "";
 
     /** @param allowed the valid values, to be read after "expected" */
     public InvalidPropertyException(String property, String value, String allowed) {
@@ -71,6 +72,20 @@ public class InvalidPropertyException extends IllegalArgumentException {
     /** @hidden Refuses a start for the server's set-up, although the property's value is valid. */
     public static InvalidPropertyException onThisServer(String property, String value, String message) {
         return new InvalidPropertyException(property, value, message, Sentence.of(message), false);
+    }
+
+    /** @hidden Returns this refusal with an MQSC command that would make the value valid. */
+    public InvalidPropertyException orRun(String mqsc) {
+        String alternative = "; or " + mqsc;
+        InvalidPropertyException both = new InvalidPropertyException(property, value, allowed + alternative,
+                sentence.between("", alternative), needsRestart);
+        both.command = mqsc;
+        return both;
+    }
+
+    /** @hidden Returns the command of {@link #orRun}; usually empty. */
+    public String command() {
+        return command;
     }
 
     /** @hidden Returns the message, with the text of any other exception in a field of its own. */

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.fleet.member;
 
+import io.github.backstop.port.explain.Remedy;
 import io.github.backstop.port.status.Fault;
 
 /**
@@ -8,15 +9,16 @@ import io.github.backstop.port.status.Fault;
  *
  * @param code is stored with an alert and compared by other servers and releases, so it must outlast a new wording
  */
-record Advice(String code, String text) {
+record Advice(String code, Remedy fix) {
     private static final String GIVEN = "remedy-";
 
-    /**
-     * Returns a remedy that the port has given. It has no counts or times, so its first step identifies it. Stored
-     * alerts have the code, so reword a remedy only after its first semicolon.
-     */
-    static Advice given(String remedy) {
-        return new Advice(GIVEN + Integer.toHexString(remedy.split(";", 2)[0].hashCode()), remedy);
+    Advice(String code, String text) {
+        this(code, Remedy.of(text));
+    }
+
+    /** Returns the remedy that a port has given. */
+    static Advice given(Fault fault) {
+        return new Advice(GIVEN + fault.code(), fault.fix());
     }
 
     /** Returns whether the code is that of a port's remedy alone, as for a lost connection. */
@@ -25,12 +27,16 @@ record Advice(String code, String text) {
     }
 
     /** Returns the fault's remedy or, if none is known, where to look. */
-    static Advice of(Fault fault, String whereToLook) {
-        return given(fault.remedy().isEmpty() ? whereToLook : fault.remedy());
+    static Advice of(Fault fault, Remedy whereToLook) {
+        return given(fault.remedy().isEmpty() ? new Fault("", whereToLook) : fault);
+    }
+
+    String text() {
+        return fix.line();
     }
 
     Advice and(String moreCode, String moreText) {
-        return new Advice(code + "+" + moreCode, text + "; " + moreText);
+        return new Advice(code + "+" + moreCode, fix.then(Remedy.of(moreText)));
     }
 
     Advice thenStart() {

@@ -2,6 +2,8 @@
 package io.github.backstop.fleet.member;
 
 import io.github.backstop.fleet.ports.PortStory;
+import io.github.backstop.platform.CommandWords;
+import io.github.backstop.port.explain.Remedy;
 import io.github.backstop.port.failure.CauseLine;
 import io.github.backstop.port.status.Condition;
 import io.github.backstop.port.status.Fault;
@@ -19,11 +21,15 @@ import java.util.List;
 /** Makes the {@link Diagnosis} of a port from its status. No view has wordings of its own. */
 public final class Diagnoses {
 
-    private static final String LOOK_IN_MQ = "run backstop doctor with the port's connection settings, and look in "
-            + "the queue manager's error log";
+    private static final Remedy LOOK_IN_MQ = Remedy.of("run backstop doctor with the port's connection settings")
+            .withStep("run this with the port's connection settings:", "backstop doctor")
+            .and(", ", "and look in the queue manager's error log");
+    private static final Remedy LOOK_IN_LOG = Remedy.of("look for the cause in the server's log");
+    private static final String CHECK = "backstop check";
     private static final String WITHOUT_SERVER = "persistent messages stay on their queues unless they expire";
     private static final Advice REMOVE_CAUSE = new Advice("remove-cause", "remove the cause");
 
+    private final String port;
     private final PortStatus status;
     private final StatusDetails details;
     private final String reason;
@@ -31,12 +37,9 @@ public final class Diagnoses {
     private final PortFigures figures;
     private final boolean onSomeServers;
 
-    private Diagnoses(PortCondition condition, String reason, String stall, PortFigures figures) {
-        this(condition, reason, stall, figures, false);
-    }
-
-    private Diagnoses(PortCondition condition, String reason, String stall, PortFigures figures,
+    private Diagnoses(String port, PortCondition condition, String reason, String stall, PortFigures figures,
             boolean onSomeServers) {
+        this.port = CommandWords.word(port);
         status = condition.status();
         details = condition.details();
         this.reason = reason;
@@ -60,16 +63,16 @@ public final class Diagnoses {
     }
 
     public static Diagnosis of(FleetPort port, FleetPort.Share share) {
-        return new Diagnoses(share.condition(), share.reason(), port.stall(), port.figures(),
+        return new Diagnoses(port.name(), share.condition(), share.reason(), port.stall(), port.figures(),
                 share.servers() < port.servers()).make();
     }
 
-    public static Diagnosis of(ServerPort port) {
-        return new Diagnoses(port.condition(), port.reason(), port.stall(), port.figures()).make();
+    public static Diagnosis of(String name, ServerPort port) {
+        return new Diagnoses(name, port.condition(), port.reason(), port.stall(), port.figures(), false).make();
     }
 
     public static Diagnosis ofFailing(FleetPort port) {
-        return new Diagnoses(port.failing().condition(), "", "", port.figures()).failures().failing();
+        return new Diagnoses(port.name(), port.failing().condition(), "", "", port.figures(), false).failures().failing();
     }
 
     private Diagnosis make() {
@@ -103,8 +106,10 @@ public final class Diagnoses {
     private Diagnosis awaitingRecovery() {
         Diagnosis diagnosis = new Diagnosis("waiting for transaction recovery",
                 outlook("the server can hold up deliveries until its recovery ends"),
-                new Advice("await-recovery", "move no message; if the wait lasts, follow the remedy that backstop "
-                        + "check gives on that server"), ownReason());
+                new Advice("await-recovery", Remedy.of("move no message").then(Remedy.of("if the wait lasts, follow "
+                        + "the remedy that backstop check gives on that server")
+                        .withStep("if the wait lasts, follow the remedy that this gives on that server:", CHECK))),
+                ownReason());
         String remedy = details.fault().remedy();
         if (remedy.isEmpty() || !status.isStarted()) {
             return diagnosis;
@@ -114,16 +119,20 @@ public final class Diagnoses {
 
     private Diagnosis missing() {
         String problem = "no server runs this port";
-        Advice advice = new Advice("run-port", "start its server, or resume a paused one (Liberty: server resume; "
-                + "WildFly: :resume), or look in the log for why its bean was not deployed; if it was removed on "
-                + "purpose, retire it on its page or with backstop retire PORT");
+        Advice advice = new Advice("run-port", new Remedy("start its server, or resume a paused one (Liberty: server "
+                + "resume; WildFly: :resume)", List.of(
+                        new Remedy.Step("start its server, or resume a paused one, on Liberty with", "server resume"),
+                        new Remedy.Step("and on WildFly with", ":resume")))
+                .and(", ", Remedy.of("or look in the log for why its bean was not deployed").then(
+                        Remedy.of("if it was removed on purpose, retire it on its page or with",
+                                "backstop retire " + port))));
         return new Diagnosis(problem, WITHOUT_SERVER, advice, cause()).inBrief(problem, WITHOUT_SERVER,
                 "start or resume its server, or look in that server's log for why its bean was not deployed",
                 "if the port was removed on purpose, retire it in the Backstop console");
     }
 
     private FailureDiagnoses failures() {
-        return new FailureDiagnoses(details, figures.failing(), cause());
+        return new FailureDiagnoses(port, details, figures.failing(), cause());
     }
 
     /** A port that resumes after a wait still has the cause of that wait, which is over. */
@@ -162,7 +171,7 @@ public final class Diagnoses {
     private Diagnosis disconnected() {
         Fault fault = details.fault();
         String problem = fault.isKnown() ? fault.problem() : "cannot read its queue";
-        Advice remedy = Advice.of(fault, fault.isKnown() ? LOOK_IN_MQ : "look for the cause in the server's log");
+        Advice remedy = Advice.of(fault, fault.isKnown() ? LOOK_IN_MQ : LOOK_IN_LOG);
         String cause = fault.remedy().isEmpty() ? ownReason() : "";
         if (status.awaits(Wait.START)) {
             return new Diagnosis(problem, whileClosed("the port has given up and is stopped"),
@@ -209,7 +218,7 @@ public final class Diagnoses {
         Advice action = by.isWanted() ? new Advice("start", "start the port when it should run")
                 : restarts ? repair() : repair().thenStart();
         return new Diagnosis(problem, whileClosed(outlook),
-                details.fault().remedy().isEmpty() ? action : Advice.given(details.fault().remedy()), cause());
+                details.fault().remedy().isEmpty() ? action : Advice.given(details.fault()), cause());
     }
 
     private String stopper() {
@@ -232,8 +241,9 @@ public final class Diagnoses {
         Fault failure = details.failure();
         String target = details.limits().moveQueue().isEmpty() ? "" : " to " + details.limits().moveQueue();
         if (cannotRecover()) {
-            return new Advice("fix-recovery", "apply every fix that backstop check gives for that server's recovery, "
-                    + "and restart the server if a fix says so");
+            return new Advice("fix-recovery", Remedy.of("apply every fix that backstop check gives for that server's "
+                    + "recovery").withStep("apply every fix that this gives for that server's recovery:", CHECK)
+                    .and(", ", "and restart the server if a fix says so"));
         } else if (failure.isKnown() && hasException()) {
             Advice remedy = Advice.of(failure, FailureDiagnoses.LOOK_UP);
             return isAtMessage() ? remedy.and("move", "move the message" + target + " only if it can never succeed")
@@ -256,7 +266,7 @@ public final class Diagnoses {
 
     private Advice makeRoom() {
         if (isRefusalFromElsewhere()) {
-            return new Advice("make-room", details.refusedMove().remedy());
+            return new Advice("make-room", details.refusedMove().fix());
         }
         String queue = details.limits().moveQueue();
         return new Advice("make-room", "check that " + (queue.isEmpty() ? "the backout or dead-letter queue" : queue)

@@ -2,6 +2,7 @@
 package io.github.backstop.fleet.member;
 
 import io.github.backstop.fleet.ports.PortStory;
+import io.github.backstop.port.explain.Remedy;
 import io.github.backstop.port.status.StatusDetails;
 import io.github.backstop.port.status.StatusDetails.Trait;
 import java.util.List;
@@ -12,12 +13,12 @@ import java.util.stream.Stream;
  *
  * @param problem what is wrong
  * @param outlooks what the port will do, in clauses that a page shows as sentences
- * @param action  what the operator should do
+ * @param fix     what the operator should do
  * @param cause   the exception in one line, or the port's own reason; may be empty
  * @param code    of the action; the same on every server, whatever the counts and times, and never empty
  * @param brief   the clauses of a notification, the problem first, without what does not change the reader's next step
  */
-public record Diagnosis(String problem, List<String> outlooks, String action, String cause, String code,
+public record Diagnosis(String problem, List<String> outlooks, Remedy fix, String cause, String code,
         List<String> brief) {
 
     private static final String EXPIRY = "messages expire while they wait, and are then lost";
@@ -27,8 +28,12 @@ public record Diagnosis(String problem, List<String> outlooks, String action, St
     }
 
     Diagnosis(String problem, List<String> outlook, Advice advice, String cause) {
-        this(problem, List.copyOf(outlook), advice.text(), cause, advice.code(),
+        this(problem, List.copyOf(outlook), advice.fix(), cause, advice.code(),
                 Stream.of(List.of(problem), outlook, List.of(advice.text())).flatMap(List::stream).toList());
+    }
+
+    public String action() {
+        return fix.line();
     }
 
     public String outlook() {
@@ -58,7 +63,7 @@ public record Diagnosis(String problem, List<String> outlooks, String action, St
 
     /** Returns the three sentences. */
     public String text() {
-        return sentence(problem) + " " + sentence(outlook()) + " " + sentence(action);
+        return sentence(problem) + " " + sentence(outlook()) + " " + sentence(action());
     }
 
     public boolean warnsOfExpiry() {
@@ -67,12 +72,12 @@ public record Diagnosis(String problem, List<String> outlooks, String action, St
 
     /** Adds a clause to the outlook, but not to a notification. */
     Diagnosis withDetail(String clause) {
-        return new Diagnosis(problem, Stream.concat(outlooks.stream(), Stream.of(clause)).toList(), action, cause, code,
+        return new Diagnosis(problem, Stream.concat(outlooks.stream(), Stream.of(clause)).toList(), fix, cause, code,
                 brief);
     }
 
     /** Gives a notification its own clauses. */
     Diagnosis inBrief(String... clauses) {
-        return new Diagnosis(problem, outlooks, action, cause, code, List.of(clauses));
+        return new Diagnosis(problem, outlooks, fix, cause, code, List.of(clauses));
     }
 }

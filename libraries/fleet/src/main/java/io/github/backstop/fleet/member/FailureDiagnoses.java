@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.fleet.member;
 
+import io.github.backstop.platform.CommandWords;
+import io.github.backstop.port.explain.Remedy;
 import io.github.backstop.port.status.FailingMessages;
 import io.github.backstop.port.status.Fault;
 import io.github.backstop.port.status.Limits;
@@ -14,11 +16,14 @@ import java.util.Optional;
 /**
  * Makes the {@link Diagnosis} of a port that retries failed deliveries. What the port knows of the failure comes
  * before any general advice.
+ *
+ * @param port its name as a word of a command
  */
-record FailureDiagnoses(StatusDetails details, FailingMessages messages, String cause) {
+record FailureDiagnoses(String port, StatusDetails details, FailingMessages messages, String cause) {
 
     /** For a reason code in the bean's exception that has no remedy. */
-    static final String LOOK_UP = "look up that reason with mqrc, and the failed call in the bean's exception";
+    static final Remedy LOOK_UP = Remedy.of("look up that reason with", "mqrc")
+            .and(", ", "and the failed call in the bean's exception");
 
     static final String KEEPS_TRYING = "the port keeps trying, and resumes once the cause is fixed";
 
@@ -50,10 +55,12 @@ record FailureDiagnoses(StatusDetails details, FailingMessages messages, String 
 
     /** Only the operator can tell a bad value from a release that refuses good ones. */
     private Diagnosis probablyBad(SuspectMessage suspect) {
-        Advice advice = new Advice("read-and-move", "read message " + suspect.id() + ", and if it is bad, move it with "
-                + "Move in the console or with backstop move. To move such messages at once in future, set "
-                + "poisonExceptions=" + suspect.poisonExceptions() + ". If the message is good, fix the bean or the "
-                + "service that it calls");
+        String read = "read message " + suspect.id() + ", and if it is bad, move it with Move in the console or with";
+        Advice advice = new Advice("read-and-move", Remedy.of(read + " backstop move")
+                .withStep(read, "backstop move " + port + " " + CommandWords.word(suspect.id()))
+                .and(". ", Remedy.of("To move such messages at once in future, set",
+                        "poisonExceptions=" + suspect.poisonExceptions()))
+                .and(". ", "If the message is good, fix the bean or the service that it calls"));
         return waitingAtMessage("waiting at a failed message; the cause is probably the message's fault", advice);
     }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.fleet.member;
 
+import io.github.backstop.port.explain.Remedy;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -35,7 +36,8 @@ public final class GoneServers {
                     "start-server", "start " + names + " again with the same transaction log" + RECONNECT), "");
         }
         return new Diagnosis(problem, "after a crash, unfinished messages return to their queues",
-                new Advice(WITHOUT_XA, "start " + names + " again" + RECONNECT + "; for a server that was replaced, "
-                        + "run backstop retire PORT with each of its ports, which keep running elsewhere"), "");
+                new Advice(WITHOUT_XA, Remedy.of("start " + names + " again" + RECONNECT)
+                        .then(Remedy.of("for a server that was replaced, run", "backstop retire PORT"))
+                        .and(" ", "with each of its ports, which keep running elsewhere")), "");
     }
 }

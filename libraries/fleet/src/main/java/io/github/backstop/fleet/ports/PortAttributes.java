@@ -74,7 +74,7 @@ final class PortAttributes {
         Map<String, String> settings = texts("Settings");
         return new PortView(whole("Name"), status, details(status, fields), text("StateSince"),
                 fields.getOrDefault(PortStatus.PLAIN_REASON, text("Reason")), text("Advice"),
-                text("Application"), text("Destination"),
+                Fault.read(fields, "missingQueue", "missingQueueRemedy"), text("Application"), text("Destination"),
                 number("Delivered"), number("Committed"),
                 number("RolledBack"), number("MaximumRetries"), number("MaximumSessions"), number("ActiveSessions"),
                 text("LastFailedMessageId"), number("LastFailedDeliveryCount"), text("LastFailure"),
@@ -106,9 +106,7 @@ final class PortAttributes {
         if (status.condition() == Condition.RETRYING || "true".equals(keepOrder)) {
             traits.add(Trait.ORDERED);
         }
-        boolean advises = !status.isStarted() && !text("Advice").isEmpty();
-        return new StatusDetails(traits, advises ? new Fault("", text("Advice")) : given.fault(), given.failure(),
-                given.refusedMove(),
+        return new StatusDetails(traits, given.fault(), given.failure(), given.refusedMove(),
                 given.has(Trait.NO_BACKOUT_QUEUE) ? given.limits().movingTo(deadLetterQueue()) : given.limits(),
                 given.exception(), given.outline(), given.suspect());
     }

@@ -3,6 +3,7 @@ package io.github.backstop.fleet.ports;
 
 import io.github.backstop.port.status.Condition;
 import io.github.backstop.port.status.FailingMessages;
+import io.github.backstop.port.status.Fault;
 import io.github.backstop.port.status.PortStatus;
 import io.github.backstop.port.status.PortStatus.State;
 import io.github.backstop.port.status.PortStatus.Stopper;
@@ -19,6 +20,7 @@ public record PortView(
         String stateSince,
         String reason,
         String advice,
+        Fault missingQueue,
         String application,
         String destination,
         long delivered,

@@ -3,11 +3,14 @@ package io.github.backstop.fleet.member;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.backstop.port.explain.Remedy;
 import io.github.backstop.port.status.Condition;
 import io.github.backstop.port.status.FailingMessages;
+import io.github.backstop.port.status.Fault;
 import io.github.backstop.port.status.PortStatus;
 import io.github.backstop.port.status.StatusDetails;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -137,6 +140,26 @@ class DiagnosisCodeTest {
                 Optional.empty(), List.of());
 
         assertThat(Diagnoses.of(port, port.worst()).text()).contains("; refused.", "Grant; then start");
+    }
+
+    @Test
+    void aRemedyKeepsItsCodeAndItsCommandsOnItsWayThroughTheTable() {
+        Fault fault = new Fault("x", "look; then act").then(Remedy.of("run", "backstop doctor")).then("and more");
+        Map<String, String> row = new HashMap<>(FactsColumn.read(FactsColumn.write(StatusDetails.of(fault).fields())));
+        row.put("condition", "RECOVERING");
+        FleetPort port = FleetPort.of(List.of(report(row, 1)), Optional.empty(), Optional.empty(), List.of());
+
+        assertThat(Diagnoses.of(port, port.worst())).extracting(Diagnosis::code, Diagnosis::fix)
+                .containsExactly("remedy-" + Integer.toHexString("look; then act".hashCode()), fault.fix());
+    }
+
+    @Test
+    void theCommandThatMovesAMessageIsWhole() {
+        FleetPort port = FleetPort.of(List.of(report(Map.of("condition", "RETRYING", "suspectId", "ID:01",
+                "suspectPoison", "state:22001"), 1)), Optional.empty(), Optional.empty(), List.of());
+
+        assertThat(Diagnoses.of(port, port.worst()).fix().commands())
+                .containsExactly("backstop move orders ID:01", "poisonExceptions=state:22001");
     }
 
     @Test

@@ -5,8 +5,6 @@ import io.github.backstop.platform.recovery.RefusedPrepares;
 import io.github.backstop.port.explain.Remedy;
 import io.github.backstop.port.explain.Warning;
 import java.util.List;
-import java.util.regex.MatchResult;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -21,9 +19,6 @@ import java.util.stream.Stream;
  */
 public record Finding(Severity severity, String rule, String subject, String problem, String text, Remedy fix,
         String cause) implements RefusedPrepares.Gap {
-
-    private static final Pattern MQSC = Pattern.compile(
-            "(?:ALTER|DEFINE) (?:QMGR|(?:QLOCAL|CHANNEL)\\('[^']*'\\))(?: [A-Z]+\\([^)]*\\))+");
 
     /** The worst comes first. */
     public enum Severity {
@@ -51,12 +46,6 @@ public record Finding(Severity severity, String rule, String subject, String pro
 
     public static Finding unchecked(String subject, String what, Remedy remedy) {
         return new Finding(Severity.UNCHECKED, "", subject, "", what, remedy, "");
-    }
-
-    /** Returns the commands for the queue manager that the finding names. A refusal has them in its text. */
-    public List<String> mqsc() {
-        return Stream.concat(Stream.of(text), fix.steps().stream().map(Remedy.Step::command))
-                .flatMap(part -> MQSC.matcher(part).results()).map(MatchResult::group).toList();
     }
 
     /** The adapter and the console share no class, so a finding crosses JMX as strings. */

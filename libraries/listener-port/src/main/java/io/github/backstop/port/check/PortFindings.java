@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.port.check;
 
+import io.github.backstop.common.property.InvalidPropertyException;
 import io.github.backstop.port.check.Finding.Severity;
 import io.github.backstop.port.config.PortSettings;
 import io.github.backstop.port.explain.Ending;
@@ -39,7 +40,7 @@ public final class PortFindings {
         Explanation explanation = Explanation.of(situation);
         Ending first = explanation.rounds().get(0).ending();
         if (queuesKnown && first.kind() == Ending.Kind.REFUSED) {
-            return List.of(Rule.REFUSED.of(subject, first.text(), "change that, then start the port"));
+            return List.of(Rule.REFUSED.of(subject, first.text(), afterRefusal(situation)));
         }
         List<Finding> found = new ArrayList<>();
         List<Warning> warnings = explanation.warnings().stream()
@@ -58,6 +59,13 @@ public final class PortFindings {
         situation.impliedOrder().ifPresent(order ->
                 found.add(Rule.ORDER_IMPLIED.of(subject, order.cost(), order.remedy())));
         return List.copyOf(found);
+    }
+
+    private static Remedy afterRefusal(Situation situation) {
+        String command = situation.decision().refusal().map(InvalidPropertyException::command).orElse("");
+        return command.isEmpty() ? Remedy.of("change that, then start the port")
+                : Remedy.of("change that").withStep("change that setting, or run", command)
+                        .and(", ", "then start the port");
     }
 
     /** Returns whether a finding is mended by {@link #SET_PROFILE}, whatever particulars its remedy adds. */

@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 /**
  * One way to mend a problem.
  *
- * @param line  all of it, for a log or a stop's reason. Stored alerts have a code of its start, so keep that wording.
+ * @param line  all of it, for a log, a notification or a stop's reason
  * @param steps the same, with each command apart
  */
 public record Remedy(String line, List<Step> steps) {
@@ -43,6 +43,29 @@ public record Remedy(String line, List<Step> steps) {
 
     public Remedy and(String joint, String text) {
         return and(joint, of(text));
+    }
+
+    /** Adds a further clause. Words with no command between them stay one step. */
+    public Remedy then(Remedy next) {
+        List<Step> all = new ArrayList<>(steps);
+        for (Step step : next.steps) {
+            Step last = all.get(all.size() - 1);
+            if (last.command().isEmpty()) {
+                all.set(all.size() - 1, new Step(last.text() + "; " + step.text(), step.command()));
+            } else {
+                all.add(step);
+            }
+        }
+        return new Remedy(line + "; " + next.line, all);
+    }
+
+    /** Keeps the line, which mentions a command in passing, and gives that command a step of its own. */
+    public Remedy withStep(String text, String command) {
+        return new Remedy(line, List.of(new Step(text, command)));
+    }
+
+    public List<String> commands() {
+        return steps.stream().map(Step::command).filter(command -> !command.isEmpty()).toList();
     }
 
     /** Returns alternatives in one line. */

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.port.rules;
 
+import io.github.backstop.common.property.InvalidPropertyException;
 import io.github.backstop.port.config.PortSettings;
 import io.github.backstop.port.verdict.PortMode;
 
@@ -15,8 +16,9 @@ public record PutBacksDenied(String needs) implements Fact {
     public void check(PortSettings settings, DestinationFacts known) {
         for (Fact other : known.learnt()) {
             if (other instanceof QueueThreshold queue && queue.needsPutBacks(settings)) {
-                throw OutageRules.refusedPause(settings, ", unless the port's user has " + needs
-                        + (PortMode.requested(settings).isTimed() ? "; or " + queue.alter(0) : ""));
+                InvalidPropertyException refusal =
+                        OutageRules.refusedPause(settings, ", unless the port's user has " + needs);
+                throw PortMode.requested(settings).isTimed() ? refusal.orRun(queue.alter(0)) : refusal;
             }
         }
     }

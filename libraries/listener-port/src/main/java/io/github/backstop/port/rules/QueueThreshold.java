@@ -37,11 +37,11 @@ public record QueueThreshold(String queueManager, String queue, RequeueRule rule
         int threshold = rule.threshold();
         if (threshold == 1) {
             throw OutageRules.refusedPause(settings, " with BOTHRESH(1), at which IBM's client moves a message before "
-                    + "the port can judge the failure; or " + alter(settings.retryFor().isZero() ? 2 : 0));
+                    + "the port can judge the failure").orRun(alter(settings.retryFor().isZero() ? 2 : 0));
         } else if (threshold > 0 && settings.keepOrder()
                 && settings.source(PortProperties.KEEP_ORDER) != SettingSource.DEFAULT) {
             throw StartRules.refused(settings, PortProperties.KEEP_ORDER, "false with BOTHRESH(" + threshold
-                    + "), for which waiting messages must be put back at the end of the queue; or " + alter(0));
+                    + "), for which waiting messages must be put back at the end of the queue").orRun(alter(0));
         } else if (!needsPutBacks(settings) && settings.stopBeforeDelivery() && settings.retryFor().isZero()) {
             throw OutageRules.refusedPause(settings, " with stopBeforeDelivery and no backout threshold, because the "
                     + "count that an outage leaves on a message would stop the port after a restart");
@@ -57,7 +57,7 @@ public record QueueThreshold(String queueManager, String queue, RequeueRule rule
     private void checkSubscription(PortSettings settings) {
         if (rule.threshold() > 0 && !settings.retryFor().isZero()) {
             throw OutageRules.refusedPause(settings, " while the subscription's queue has BOTHRESH(" + rule.threshold()
-                    + "), at which IBM's client moves a publication; or " + alter(0));
+                    + "), at which IBM's client moves a publication").orRun(alter(0));
         }
     }
 
@@ -67,8 +67,8 @@ public record QueueThreshold(String queueManager, String queue, RequeueRule rule
         int threshold = rule.threshold();
         if (threshold > 0 && (own == 0 || own > threshold)) {
             throw StartRules.refused(settings, PortProperties.BACKOUT_THRESHOLD, "1 to " + threshold + ", BOTHRESH of "
-                    + "queue " + queue + ", by which IBM's client moves messages whatever the port says; or "
-                    + alter(0));
+                    + "queue " + queue + ", by which IBM's client moves messages whatever the port says")
+                    .orRun(alter(0));
         }
     }
 

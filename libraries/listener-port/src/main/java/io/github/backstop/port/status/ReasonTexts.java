@@ -18,6 +18,6 @@ public interface ReasonTexts {
             return Fault.NONE;
         }
         Fault words = of(caller, reason);
-        return new Fault(introduction + words.problem(), words.remedy());
+        return words.saying(introduction + words.problem());
     }
 }

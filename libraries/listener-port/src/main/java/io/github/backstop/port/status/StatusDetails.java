@@ -49,13 +49,14 @@ public record StatusDetails(Set<Trait> traits, Fault fault, Fault failure, Fault
         List<String> names = List.of(fields.getOrDefault("traits", "").split(","));
         return new StatusDetails(Stream.of(Trait.values()).filter(trait -> names.contains(trait.name()))
                 .collect(Collectors.toUnmodifiableSet()),
-                read(fields, "fault", "remedy"), read(fields, "failure", "failureRemedy"),
-                read(fields, "refusedMove", "moveRemedy"), Limits.read(fields), fields.getOrDefault("exception", ""),
-                fields.getOrDefault("outline", ""), SuspectMessage.read(fields));
+                Fault.read(fields, "fault", "remedy"), Fault.read(fields, "failure", "failureRemedy"),
+                Fault.read(fields, "refusedMove", "moveRemedy"), Limits.read(fields),
+                fields.getOrDefault("exception", ""), fields.getOrDefault("outline", ""), SuspectMessage.read(fields));
     }
 
-    private static Fault read(Map<String, String> fields, String problem, String remedy) {
-        return new Fault(fields.getOrDefault(problem, ""), fields.getOrDefault(remedy, ""));
+    /** Returns details that have nothing but why the port cannot read its queue. */
+    public static StatusDetails of(Fault fault) {
+        return new StatusDetails(Set.of(), fault, Fault.NONE, Fault.NONE, NONE.limits, "", "", SuspectMessage.NONE);
     }
 
     /** Returns its part of the JMX attribute {@code Status}. */
@@ -72,6 +73,9 @@ public record StatusDetails(Set<Trait> traits, Fault fault, Fault failure, Fault
                 "refusedMove", refusedMove.problem(), "moveRemedy", refusedMove.remedy(), "exception", exception,
                 "outline", outline));
         facts.putAll(suspect.fields());
+        facts.putAll(fault.fields("remedy"));
+        facts.putAll(failure.fields("failureRemedy"));
+        facts.putAll(refusedMove.fields("moveRemedy"));
         return facts;
     }
 

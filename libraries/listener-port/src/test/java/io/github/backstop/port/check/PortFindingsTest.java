@@ -43,7 +43,7 @@ class PortFindingsTest {
     @Test
     void aPortThatCannotUseRetryForIsNotToldToDropItsThreshold() {
         assertThat(findings("nonASFTimeout=5000 BOTHRESH=3")).isNotEmpty()
-                .allSatisfy(finding -> assertThat(finding.mqsc()).isEmpty());
+                .allSatisfy(finding -> assertThat(finding.fix().commands()).isEmpty());
     }
 
     @Test

@@ -10,11 +10,13 @@ import io.github.backstop.port.management.OpenHistoryEntry;
 import io.github.backstop.port.state.PortIdentity;
 import io.github.backstop.port.state.PortState;
 import io.github.backstop.port.status.Condition;
+import io.github.backstop.port.status.Fault;
 import io.github.backstop.port.status.PortStatus;
 import io.github.backstop.port.status.PortStatus.Scope;
 import io.github.backstop.port.status.PortStatus.State;
 import io.github.backstop.port.status.PortStatus.Stopper;
 import io.github.backstop.port.status.PortStatus.Wait;
+import io.github.backstop.port.status.StatusDetails;
 import io.github.backstop.runtime.ListenerPort;
 import java.lang.management.ManagementFactory;
 import java.lang.reflect.InvocationTargetException;
@@ -85,17 +87,19 @@ public final class LeftPort {
      * @param reason why it is not started
      * @param advice what helps, with the command
      */
-    public Shown show(String reason, String advice) {
+    public Shown show(String reason, Fault advice) {
         MBeanServer server = ManagementFactory.getPlatformMBeanServer();
         Map<String, Object> shown = new HashMap<>(seen);
         shown.putAll(Map.of("getState", PortState.Kind.STOPPED.name(), "getStateSince", Instant.now().toString(),
-                "getStoppedBy", STOPPED_BY, "getReason", reason, "getAdvice", advice, "getActiveSessions", 0,
+                "getStoppedBy", STOPPED_BY, "getReason", reason, "getAdvice", advice.remedy(), "getActiveSessions", 0,
                 "getProblem", "", "isStalled", false, "getStalledBy", "", "isStarting", false));
         shown.putAll(Map.of("isPaused", false, "getPausedSince", "", "getPauseCause", "", "getNextAttempt", "",
                 "isStandby", false, "getCondition", Condition.STOPPED.name(), "getFailingCount", 0, "getFirstMove", "",
                 "getLongestDeliverySeconds", 0L, "getAttemptProblem", ""));
-        shown.put("getStatus", new PortStatus(Condition.STOPPED, State.STOPPED, Stopper.ADAPTER_STOPPED, Scope.SERVER,
+        Map<String, String> status = StatusDetails.of(advice).fields();
+        status.putAll(new PortStatus(Condition.STOPPED, State.STOPPED, Stopper.ADAPTER_STOPPED, Scope.SERVER,
                 Set.of(Wait.BEAN), "").fields());
+        shown.put("getStatus", status);
         PortIdentity other = new PortIdentity(identity.name() + " of " + beans, beans, identity.destination());
         try {
             return register(server, identity.objectName(), shown);

@@ -174,9 +174,7 @@ final class ManagedPort extends ManagedSettings {
 
     @Override
     public String getAdvice() {
-        // a port that does not run has a more urgent next step, which this would replace
-        return port.messages().watchedQueues().filter(any -> port.health().state() instanceof PortState.Started)
-                .map(WatchedQueues::advice).orElse("");
+        return port.health().missingQueue().text();
     }
 
     @Override

@@ -5,6 +5,7 @@ import io.github.backstop.port.message.MessagePlace;
 import io.github.backstop.port.message.QueueDepth;
 import io.github.backstop.port.message.QueueSample;
 import io.github.backstop.port.message.WatchedQueues;
+import io.github.backstop.port.status.Fault;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -25,7 +26,7 @@ record WatchedDepth(IntSupplier depth) implements WatchedQueues {
     }
 
     @Override
-    public String advice() {
-        return "";
+    public Fault advice() {
+        return Fault.NONE;
     }
 }

@@ -62,7 +62,7 @@ record PortChecks(MQQueueManager manager, Map<String, String> given, AuthorityCh
                 .forEach(one -> found.add(new Finding(ERRORS.contains(one.rule()) ? Status.ERROR : Status.WARNING,
                         subject, assumption() + one.text() + "; " + one.remedy(),
                         // such a command is right only together with the change to the port
-                        PortFindings.needsProfile(one.rule(), one.remedy()) ? List.of() : one.mqsc())));
+                        PortFindings.needsProfile(one.rule(), one.remedy()) ? List.of() : one.fix().commands())));
         if (situation.mode().pauses() && found.stream().noneMatch(one -> one.status() == Status.ERROR)) {
             found.addAll(putBacks(subject, name, queue, situation));
         }
