@@ -47,6 +47,7 @@
       <a class="button" href="${Link.to("history").with("kind", kind).href()}">Clear</a>
     @endif
   </form>
+  @if(!page.now().isEmpty())<p id="now" class="notice info"><bdi>${page.now()}</bdi></p>@endif
   <div class="card">
     @if(page.entries().isEmpty())
       <p class="empty">No entries.</p>

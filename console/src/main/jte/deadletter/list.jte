@@ -36,13 +36,20 @@
           <td class="tight"><a href="${page.at("dead-letters/message").with("id", letter.id()).href()}"
                                title="${letter.id()}"><code>${Format.shortId(letter.id())}</code></a></td>
           <td>@template.part.time(letter.putTime())</td>
+          @if(!letter.hasHeader())
+          <td class="fill">It has no dead-letter header (MQDLH), so it cannot be redriven.
+            <a href="${Link.to("message").with("id", letter.id()).href()}">Resend, move or delete it</a>.</td>
+          @else
           <td class="fill">For <b><bdi>${Format.or(kind.destination(), "no queue")}</bdi></b><%--
             --%>@if(!kind.manager().isEmpty()) at <bdi>${kind.manager()}</bdi>@endif: ${letter.explanation()}.
             <code class="quiet">${kind.reason()}</code></td>
+          @endif
           <td class="tight">${letter.putBy()}</td>
           <td class="number">${Format.size(letter.length())}</td>
           <td>
-            @if(visit.operator())<button data-action="redrive" data-message="${letter.id()}">Redrive</button>@endif
+            @if(visit.operator() && letter.hasHeader())
+              <button data-action="redrive" data-message="${letter.id()}">Redrive</button>
+            @endif
           </td>
         </tr>
       @endfor
@@ -56,6 +63,4 @@
       <a href="messages?place=DEAD_LETTER">Search and page through dead letters</a>
     </p>
   @endif
-  <p id="without-header" class="heading quiet"><span>A message on this queue that has no dead-letter header (MQDLH) is
-    neither listed nor counted here. You find it under <a href="messages?place=DEAD_LETTER">Failed messages</a>.</span></p>
 </div>

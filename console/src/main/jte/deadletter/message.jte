@@ -14,7 +14,7 @@
     <code class="quiet wrap">${visit.get("id")}</code>
     <p class="buttons">
       <a class="button" href="${Link.to("../history").with("messageId", visit.get("id")).href()}">History</a>
-      @if(visit.operator())
+      @if(visit.operator() && page.structures().containsKey("MQDLH"))
         <button class="primary" data-action="redrive" data-message="${visit.get("id")}"
           >Redrive to ${Format.or(page.destination(), "its destination")}</button>
       @endif

@@ -1,4 +1,6 @@
 <%-- SPDX-License-Identifier: Apache-2.0 --%>
+@import io.github.backstop.console.failures.Histories
+@import io.github.backstop.console.failures.Location
 @import io.github.backstop.console.pages.html.Format
 @import io.github.backstop.console.pages.html.Link
 @import io.github.backstop.console.pages.html.Visit
@@ -13,6 +15,9 @@
     <a href="${Link.to("history").with("port", visit.get("port")).with("messageId", visit.get("text").strip()).href()}"
       >Whole history</a>
   </div>
+  @if(Histories.isOpen(entries))
+    <p class="heading"><span>The search has found it on no queue. ${Location.LEFT_UNSEEN}</span></p>
+  @endif
   <table>
     <thead><tr><th>Time</th><th>Kind</th><th>Port</th><th>What happened</th></tr></thead>
     <tbody>

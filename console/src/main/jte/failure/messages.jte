@@ -20,7 +20,7 @@
   @template.failure.search(visit, listing.criteria())
   <div id="live" data-part="${listing.isGrowing() ? visit.link().href() : null}">
     @if(listing.page().search().isPresent())@template.failure.progress(listing.page().search().get())@endif
-    @template.failure.others(listing.others(), listing.unread())
+    @template.failure.others(listing)
     <div id="list" data-key="list">
       @template.part.indexing(listing.page().freshness())
       @template.part.freshness(listing.page().freshness())
@@ -30,7 +30,7 @@
         <p class="card empty">No ${other}${listing.isComplete() ? none : "matches so far"}.<br>
           @if(listing.criteria().coversAllQueues())
             This search covers the input, backout, dead-letter and trash queues.
-            @if(listing.history().isEmpty())${Histories.NOT_RECORDED}@endif
+            @if(listing.isComplete() && listing.history().isEmpty())${Histories.notRecorded(visit.get("text"))}@endif
           @elseif(listing.criteria().widened().isPresent())
             This list covers backout and dead-letter queues.
             <a href="${listing.criteria().widened().get().href()}">Search the input and trash queues too</a>.

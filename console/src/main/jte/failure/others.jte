@@ -1,12 +1,15 @@
 <%-- SPDX-License-Identifier: Apache-2.0 --%>
 @import io.github.backstop.console.failures.SearchHit
 @import io.github.backstop.console.failures.SearchHit.Whereabouts
+@import io.github.backstop.console.pages.failure.FailuresServlet
+@import io.github.backstop.console.pages.failure.MatchedText
 @import io.github.backstop.console.pages.html.Format
 @import io.github.backstop.console.pages.html.Link
 @import io.github.backstop.port.failure.IdSearch
 @import java.util.List
-@param List<SearchHit> hits
-@param List<String> unread
+@param FailuresServlet.Listing listing
+!{List<SearchHit> hits = listing.others();}
+!{List<String> unread = listing.unread();}
 @if(unread.size() > 2)
   <details id="unread" class="notice warn" data-key="unread">
     <summary>The search has left out ${unread.size()} things</summary>
@@ -17,7 +20,15 @@
 @endif
 @if(!hits.isEmpty())
   <section id="others" class="card" data-key="others">
-    <div class="heading"><h2>${Format.count(hits.size(), "message")} on input and trash queues</h2></div>
+    <div class="heading">
+      <h2>${Format.count(hits.size(), "message")} on input and trash queues</h2>
+      @if(listing.visit().operator() && listing.matches().isEmpty() && !listing.isGrowing())
+        <span><a id="show-matches" href="${listing.criteria().link().with("matches", "true").href()}">Show the matched
+          text</a> <span class="quiet">Each body that this reads is logged.</span></span>
+      @elseif(!listing.matches().isEmpty() && hits.size() > MatchedText.MOST)
+        <span class="quiet">The first ${MatchedText.MOST} show their matched text.</span>
+      @endif
+    </div>
     <div class="scrolling" tabindex="0" role="group" aria-label="Messages on input and trash queues">
       <table>
         <thead>
@@ -25,7 +36,8 @@
             <th>What happens next</th></tr>
         </thead>
         <tbody>
-        @for(SearchHit hit : hits)
+        @for(int i = 0; i < hits.size(); i++)
+          !{SearchHit hit = hits.get(i);}
           !{Link actions = hit.state() == Whereabouts.IN_TRASH
               ? Link.to("deleted").with("id", hit.job().isEmpty() ? "" : hit.id())
               : Link.port(hit.port()).at("port/message").with("id", hit.id());}
@@ -43,6 +55,14 @@
               @if(hit.port().isEmpty())Unknown@else<a href="${Link.port(hit.port()).href()}">${hit.port()}</a>@endif
             </td>
             <td class="fill">
+              @if(i < listing.matches().size())
+                !{MatchedText text = listing.matches().get(i);}
+                @if(text.match().isEmpty())
+                  <p class="quiet">${text.before()}</p>
+                @else
+                  <p><code><bdi>${text.before()}<mark>${text.match()}</mark>${text.after()}</bdi></code></p>
+                @endif
+              @endif
               <span class="wrap">
                 ${hit.next()}
                 @if(hit.due().isPresent())

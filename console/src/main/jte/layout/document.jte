@@ -13,7 +13,7 @@
   <title>${title} · Backstop</title>
   <link rel="icon" href="${root}assets/icon.svg" type="image/svg+xml">
   @for(String sheet : List.of("console", "components", "tables"))
-    <link rel="stylesheet" href="${root}assets/${sheet}.css?v=9">
+    <link rel="stylesheet" href="${root}assets/${sheet}.css?v=10">
   @endfor
 </head>
 <body>${content}</body>

@@ -48,6 +48,8 @@ function dropRepeatedMessages() {
 function show(region, answer, status) {
   const focused = document.activeElement;
   const around = ancestors(focused);
+  const neighbours = around.filter((element) => element.matches("tr"))
+    .flatMap((row) => [row.nextElementSibling, row.previousElementSibling]).filter(Boolean);
   localizeTimes(answer);
   const content = answer.getElementById(region.id);
   const problem = answer.querySelector(".problem");
@@ -60,16 +62,21 @@ function show(region, answer, status) {
   }
   dropRepeatedMessages();
   document.dispatchEvent(new Event("regionchange"));
-  if (region.contains(around.find((element) => element.isConnected))) keepFocus(focused, around);
+  if (region.contains(around.find((element) => element.isConnected))) keepFocus(focused, around, neighbours, region);
 }
 
 const ancestors = (element) => element ? [element, ...ancestors(element.parentElement)] : [];
 
-// An action can move, disable or remove its own button. The next Tab then goes on from what is left around it.
-function keepFocus(focused, around) {
-  const target = around.find((element) => element.isConnected && !element.disabled && element.checkVisibility());
+// An action can move, disable or remove its own button. The next Tab then goes on from what is left around it: from
+// the next row if its own has gone, and from the first words of a region, which is too large to show a focus.
+// It is never another button, which a second Enter would press.
+function keepFocus(focused, around, neighbours, region) {
+  const usable = (element) => element.isConnected && !element.disabled && element.checkVisibility();
+  let target = around.find(usable);
+  if (target?.matches("tbody")) target = neighbours.find(usable)?.querySelector("a[href]") ?? target;
+  if (target === region && focused !== region) target = [...region.querySelectorAll("h1, h2, p")].find(usable) ?? region;
   if (!target || target === document.activeElement) return;
-  if (target !== focused) target.tabIndex = -1;
+  if (target.tabIndex < 0) target.tabIndex = -1;
   target.focus({ preventScroll: true });
 }
 

@@ -69,12 +69,14 @@ public class JournalResource {
             @Parameter(description = "At or after this time.")
             @QueryParam("from") @Accepts(ValueRule.TIME) Instant from,
             @Parameter(description = "Before this time.") @QueryParam("to") @Accepts(ValueRule.TIME) Instant to) {
-        List<JournalEntry> entries = new Histories(journal, messages).read(HistoryQuery.latest(most).port(port)
-                .messageId(messageId).job(job)
+        HistoryQuery query = HistoryQuery.latest(most).port(port).messageId(messageId).job(job)
                 .kinds(kinds.stream().map(JournalResource::kind).toArray(JournalEntry.Kind[]::new))
                 .operator(operator).between(Optional.ofNullable(from), Optional.ofNullable(to))
-                .before(Objects.requireNonNullElse(before, Long.MAX_VALUE)));
-        return new JournalPage(entries, entries.size() < most ? null : entries.get(most - 1).id(), journal.status());
+                .before(Objects.requireNonNullElse(before, Long.MAX_VALUE));
+        Histories histories = new Histories(journal, messages);
+        List<JournalEntry> entries = histories.read(query);
+        return new JournalPage(entries, entries.size() < most ? null : entries.get(most - 1).id(), journal.status(),
+                histories.now(query, entries));
     }
 
     @POST

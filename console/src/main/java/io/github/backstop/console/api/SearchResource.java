@@ -3,10 +3,12 @@ package io.github.backstop.console.api;
 
 import io.github.backstop.console.api.http.Accepts;
 import io.github.backstop.console.api.http.ParameterCheck;
+import io.github.backstop.console.api.http.ProgressHeaders;
 import io.github.backstop.console.api.http.ValueRule;
 import io.github.backstop.console.api.model.SearchAnswer;
 import io.github.backstop.console.failures.FailedMessages;
 import io.github.backstop.console.failures.Histories;
+import io.github.backstop.console.failures.JobState;
 import io.github.backstop.console.failures.SearchResult;
 import io.github.backstop.fleet.journal.Journal;
 import io.github.backstop.fleet.member.Fleet;
@@ -51,6 +53,11 @@ public class SearchResource {
         String onlyPort = Objects.toString(port, "");
         SearchResult found = messages.search(fleet, onlyPort, ParameterCheck.required("text", text), "", MOST_FAILED,
                 ConsoleApi.requester(request));
-        return SearchAnswer.of(found).with(new Histories(journal, messages).ofMissing(found, onlyPort, text));
+        SearchAnswer answer = SearchAnswer.of(found)
+                .with(new Histories(journal, messages).ofMissing(found, onlyPort, text));
+        if (answer.search().state() == JobState.DONE && answer.hits().isEmpty() && answer.history().isEmpty()) {
+            ProgressHeaders.tell(request, Histories.notRecorded(text));
+        }
+        return answer;
     }
 }

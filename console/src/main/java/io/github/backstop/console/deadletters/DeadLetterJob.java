@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.console.deadletters;
 
+import io.github.backstop.console.failures.FailedMessages;
 import jakarta.ejb.ConcurrencyManagement;
 import jakarta.ejb.ConcurrencyManagementType;
 import jakarta.ejb.Schedule;
@@ -8,6 +9,8 @@ import jakarta.ejb.Singleton;
 import jakarta.ejb.Startup;
 import jakarta.ejb.TransactionAttribute;
 import jakarta.ejb.TransactionAttributeType;
+import jakarta.inject.Inject;
+import jakarta.inject.Provider;
 import java.lang.management.ManagementFactory;
 
 /**
@@ -20,18 +23,13 @@ import java.lang.management.ManagementFactory;
 @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
 public class DeadLetterJob {
 
-    private final DeadLetters letters;
-
-    public DeadLetterJob() {
-        this(new DeadLetters(ManagementFactory.getPlatformMBeanServer()));
-    }
-
-    DeadLetterJob(DeadLetters letters) {
-        this.letters = letters;
-    }
+    @Inject
+    Provider<FailedMessages> messages;
+    private final DeadLetters letters = new DeadLetters(ManagementFactory.getPlatformMBeanServer());
 
     @Schedule(hour = "*", minute = "*", second = "*/5", persistent = false, info = "Backstop: dead letters")
     public void run() {
-        letters.handleScheduled();
+        // A dead letter has a new id, which leads to its history only if the console has seen it on the queue.
+        letters.handleScheduled(() -> messages.get().joinDeadLetters());
     }
 }

@@ -4,6 +4,7 @@ package io.github.backstop.console.failures;
 import io.github.backstop.fleet.member.Fleet;
 import io.github.backstop.port.failure.Variant;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -62,6 +63,12 @@ public interface FailedMessages {
 
     /** Call it before a dead letter is taken by its queue's name. Once it has gone, nothing leads to its old id. */
     void joinHistories();
+
+    /** The same, but cheap enough for a timer, because it need not open the backout queues. */
+    void joinDeadLetters();
+
+    /** Looks for a message on a port's queues, by each id that it has had. It waits only a few seconds. */
+    Location locate(String port, Set<String> ids);
 
     /** Reads what has changed on the queues, and waits for that. */
     void refresh();

@@ -33,8 +33,12 @@ public class HistoryServlet extends ViewServlet {
     @Inject transient Fleet fleet;
     @Inject transient FailedMessages messages;
 
-    /** @param older the next page, if there is one */
-    public record Page(Visit visit, List<JournalEntry> entries, Optional<Link> older, JournalStatus journal) {
+    /**
+     * @param older the next page, if there is one
+     * @param now   where the message of this history is; empty for other lists, and after its commit
+     */
+    public record Page(Visit visit, List<JournalEntry> entries, Optional<Link> older, JournalStatus journal,
+            String now) {
 
         /** Returns whether the filter is a whole id. The end of one may fit several messages. */
         public boolean isOfOneMessage() {
@@ -66,13 +70,15 @@ public class HistoryServlet extends ViewServlet {
         if (!before.matches("\\d{0,18}")) {
             throw new InvalidRequestException("%s must be the number of an entry.", Wording.parameter("before"));
         }
-        List<JournalEntry> found = new Histories(journal, messages).read(new HistoryQuery(PAGE_SIZE + 1,
-                port(visit), kind.isEmpty() ? Set.of() : Set.of(JournalEntry.Kind.valueOf(kind)),
-                visit.get("messageId"),
+        HistoryQuery query = new HistoryQuery(PAGE_SIZE + 1, port(visit),
+                kind.isEmpty() ? Set.of() : Set.of(JournalEntry.Kind.valueOf(kind)), visit.get("messageId"),
                 visit.get("job"), before.isEmpty() ? Long.MAX_VALUE : Long.parseLong(before), visit.get("operator"),
-                visit.link().time("from"), visit.link().time("to")));
+                visit.link().time("from"), visit.link().time("to"));
+        Histories histories = new Histories(journal, messages);
+        List<JournalEntry> found = histories.read(query);
         Optional<Link> older = found.size() <= PAGE_SIZE ? Optional.empty()
                 : Optional.of(visit.link().with("before", String.valueOf(found.get(PAGE_SIZE - 1).id())));
-        return new View("history", new Page(visit, found.stream().limit(PAGE_SIZE).toList(), older, journal.status()));
+        return new View("history", new Page(visit, found.stream().limit(PAGE_SIZE).toList(), older, journal.status(),
+                histories.now(query, found)));
     }
 }

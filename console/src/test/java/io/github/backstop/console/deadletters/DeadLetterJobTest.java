@@ -4,6 +4,7 @@ package io.github.backstop.console.deadletters;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.backstop.console.testing.FakeDeadLetters;
+import java.util.concurrent.atomic.AtomicInteger;
 import javax.management.MBeanServer;
 import javax.management.MBeanServerFactory;
 import org.junit.jupiter.api.Test;
@@ -18,7 +19,14 @@ class DeadLetterJobTest {
         first.refusal = new IllegalStateException("2035");
         FakeDeadLetters second = new FakeDeadLetters().in(server, "B");
 
-        new DeadLetterJob(new DeadLetters(server)).run();
+        FakeDeadLetters early = new FakeDeadLetters().in(server, "C");
+        early.due = false;
+        AtomicInteger joins = new AtomicInteger();
+
+        new DeadLetters(server).handleScheduled(joins::incrementAndGet);
+
+        assertThat(joins).hasValue(1);
+        assertThat(early.asked).isEmpty();
 
         assertThat(first.asked).containsExactly("scheduled the job of the server");
         assertThat(second.asked).containsExactly("scheduled the job of the server");

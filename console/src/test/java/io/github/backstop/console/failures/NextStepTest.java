@@ -4,16 +4,20 @@ package io.github.backstop.console.failures;
 import static io.github.backstop.console.testing.Pages.text;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import com.ibm.mq.MQMessage;
 import com.ibm.mq.constants.CMQC;
+import io.github.backstop.console.deadletters.DeadLetters;
 import io.github.backstop.console.pages.HistoryServlet;
+import io.github.backstop.console.pages.deadletter.DeadLettersServlet;
 import io.github.backstop.console.pages.failure.FailuresServlet;
 import io.github.backstop.console.pages.failure.JobsServlet;
 import io.github.backstop.console.pages.failure.MessagePages;
 import io.github.backstop.console.pages.failure.MessageServlet;
 import io.github.backstop.console.pages.html.Format;
 import io.github.backstop.console.pages.html.ViewServlet;
+import io.github.backstop.console.security.Caller;
 import io.github.backstop.console.testing.Http;
 import io.github.backstop.console.testing.Pages;
 import io.github.backstop.fleet.member.TestServer;
@@ -130,6 +134,38 @@ class NextStepTest extends Incident {
         assertThat(page(new HistoryServlet(), "/history", "operator", "OLGA")).contains("deleted from BOQ");
         assertThat(page(new HistoryServlet(), "/history", "messageId", "ID:" + "0".repeat(48)))
                 .doesNotContain("erase-history");
+    }
+
+    @Test
+    void theDeadLetterPageListsAMessageWithoutAHeaderButOffersNoRedrive() throws Exception {
+        stoppedPort("ORDERS");
+        sender.put("DLQ", Sender.text("plain"));
+
+        String list = new Pages(List.of(new DeadLetters(MBEANS))).html(new DeadLettersServlet(),
+                Http.get("/dead-letters/list", null).parameter("name", "LP.ORDERS").as(Http.OPERATOR));
+
+        assertThat(list).contains("1 dead letter<", "no dead-letter header (MQDLH)", "href=\"message?id=")
+                .doesNotContain("data-action");
+    }
+
+    @Test
+    void anOperatorCanAskForTheTextThatEachHitHasMatched() throws Exception {
+        stoppedPort("ORDERS");
+        sender.put("BOQ", Sender.text("deleted <b>Order 7</b>"));
+        run(request(Action.DELETE, EVERYTHING, ""));
+        sender.put("ORDERS", Sender.text("x".repeat(200) + " waiting order 8 " + "y".repeat(200)));
+        assertThat(MessagePages.search(console, "rder ", Http.OPERATOR)).contains("matches=true")
+                .doesNotContain("<mark>");
+
+        assertThat(withMatches(Http.OPERATOR)).contains("deleted &lt;b&gt;O<mark>rder</mark> 7&lt;/b&gt;",
+                "x waiting o<mark>rder</mark> 8 y").doesNotContain("x".repeat(100), "y".repeat(100));
+        assertThat(withMatches(Http.VIEWER)).doesNotContain("<mark>", "matches=true");
+    }
+
+    private String withMatches(Caller caller) {
+        return await().pollInSameThread().until(() -> MessagePages.of(console, Http.get("/messages", null)
+                .parameter("text", "rder").parameter("matches", "true").as(caller)),
+                page -> !page.contains("data-part"));
     }
 
     @Test

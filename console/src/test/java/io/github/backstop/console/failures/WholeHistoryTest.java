@@ -4,13 +4,25 @@ package io.github.backstop.console.failures;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.ibm.mq.MQQueueManager;
+import io.github.backstop.connector.MqConnector;
+import io.github.backstop.console.deadletters.DeadLetters;
+import io.github.backstop.console.pages.HistoryServlet;
+import io.github.backstop.console.testing.Http;
+import io.github.backstop.console.testing.Pages;
+import io.github.backstop.dlq.QueueWork;
 import io.github.backstop.fleet.queues.Action;
 import io.github.backstop.ra.server.Ports;
 import jakarta.json.JsonObject;
+import java.io.BufferedReader;
+import java.io.StringReader;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -38,7 +50,8 @@ class WholeHistoryTest extends OperatedPort {
         assertThat(story("messageId=" + good)).isEmpty();
         assertThat(story("kind=MOVE")).hasSize(2).last().isEqualTo("ACTION resent from BOQ to ORDERS");
         assertThat(search(id)).contains("was processed");
-        assertThat(search(good)).contains("Processed messages are not recorded");
+        assertThat(search(good)).contains("Processed messages are not recorded").doesNotContain("search for its");
+        assertThat(search("no such text")).contains("search for its message id");
     }
 
     @ParameterizedTest
@@ -132,6 +145,109 @@ class WholeHistoryTest extends OperatedPort {
         }
 
         awaitStory(id, "FAILURE .*", "MOVE .*", "ACTION edited and resent .*", "COMMIT .*");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"RETRY, sent from DLQ to queue ORDERS", "FWD) FWDQ(OTHER, sent from DLQ to queue OTHER",
+        "DISCARD, discarded from DLQ"})
+    void aRulesTableTellsWhatItHasDone(String action, String done) throws Exception {
+        queueManager.mqsc("ALTER QLOCAL(ORDERS) BOQNAME(' ')");
+        Path rules = Files.writeString(directory.resolve("dlq.rules"), "ACTION(" + action + ")\n");
+        activate("ORDERS", spec -> {
+            spec.setMaximumRetries("-1");
+            spec.setDeadLetterRules(rules.toString());
+        });
+        String id = put("order");
+        awaitDepth("DLQ", 1);
+        fixed = true;
+
+        new DeadLetters(MBEANS).handleScheduled(messages::joinDeadLetters);
+
+        List<String> way = new ArrayList<>(List.of("FAILURE .*", "MOVE .*",
+                "ACTION " + done + " by the rule in line 1"));
+        if (action.equals("RETRY")) {
+            way.add("COMMIT .*");
+        }
+        awaitStory(id, way.toArray(String[]::new));
+        assertThat(story("kind=MOVE")).hasSize(2);
+    }
+
+    @Test
+    void itSaysWhereTheMessageIsNowAndThatItHasLeftUnseen() throws Exception {
+        String id = deploy(Trouble.STOPPED, "order").get(0);
+        assertThat(now(id)).isEqualTo("The message is now on input queue ORDERS.");
+        assertThat(post("messages/" + id + "/move").status).isEqualTo(200);
+        assertThat(now(id)).isEqualTo("The message is now on backout queue BOQ.");
+
+        moveUnseen("BOQ", "DLQ");
+        assertThat(now(id)).isEqualTo("The message is now on dead-letter queue DLQ.");
+
+        queueManager.mqsc("ALTER QLOCAL(DLQ) GET(DISABLED)");
+        assertThat(now(id)).startsWith("It is not known where the message is now.").contains("DLQ", "2016");
+        queueManager.mqsc("ALTER QLOCAL(DLQ) GET(ENABLED)");
+
+        moveUnseen("DLQ", "OTHER");
+        assertThat(now(id)).startsWith("The message is no longer on ORDERS, BOQ, DLQ or ORDERS.TRASH");
+        assertThat(console.notice("GET /history?messageId=" + id)).contains("no longer on");
+        assertThat(List.of(search(id), new Pages(List.of(messages, journal, console.fleet)).html(new HistoryServlet(),
+                Http.get("/history", null).parameter("messageId", id).as(Http.VIEWER))))
+                .allSatisfy(page -> assertThat(page).contains("Backstop did not see it leave"));
+        assertThat(get("/history?kind=FAILURE&messageId=" + id).getString("now")).isEmpty();
+
+        moveUnseen("OTHER", "ORDERS");
+        fixed = true;
+        post("start");
+        await().until(() -> now(id).isEmpty());
+    }
+
+    /** Does what {@code backstop dlq move} does, which tells no console. */
+    private void moveUnseen(String from, String to) throws Exception {
+        MQQueueManager manager = new MqConnector(Map.of("connectionNameList",
+                "127.0.0.1(" + queueManager.port() + ")")).baseConnection();
+        try {
+            QueueWork.of("move", from, to, "", 1, 0).perform(manager, new BufferedReader(new StringReader("")),
+                    shown -> { });
+        } finally {
+            manager.disconnect();
+        }
+    }
+
+    private String now(String id) {
+        return get("/history?messageId=" + id).getString("now");
+    }
+
+    @Test
+    void aCommitThatIsRecordedCostsNoMoreRoundTripsThanAnother() throws Exception {
+        int count = 40;
+        adapter.setQueueWatchInterval("0");
+        startedPort("ORDERS", -1);
+        sender.put("ORDERS", count, i -> Sender.jms("ORDERS", "", "failed " + i));
+        awaitDepth("BOQ", count);
+        Ports.awaitState("LP.ORDERS", "STARTED");
+        fixed = true;
+        post("stop");
+
+        sender.put("ORDERS", count, i -> Sender.jms("ORDERS", "", "healthy " + i));
+        long unrecorded = roundTripsUntilProcessed(count);
+        assertThat(story("kind=COMMIT")).isEmpty();
+        for (int i = 0; i < count; i++) {
+            moveUnseen("BOQ", "ORDERS");
+        }
+        long recorded = roundTripsUntilProcessed(2 * count);
+
+        assertThat(story("kind=COMMIT")).hasSize(count);
+        // A start and a stop vary by a few, and one more for each delivery would add 40.
+        assertThat(recorded).isGreaterThan(count).isLessThan(unrecorded + count / 2);
+    }
+
+    private long roundTripsUntilProcessed(int total) {
+        Ports.awaitState("LP.ORDERS", "STOPPED");
+        long before = network.roundTrips();
+        port.start();
+        await().until(() -> processed.size() == total && queueManager.queue("ORDERS").isSettledAt(0));
+        port.stop();
+        Ports.awaitState("LP.ORDERS", "STOPPED");
+        return network.roundTrips() - before;
     }
 
     private void awaitStory(String id, String... patterns) {

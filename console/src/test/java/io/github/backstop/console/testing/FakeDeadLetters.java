@@ -23,6 +23,7 @@ public final class FakeDeadLetters implements DeadLetterQueueMXBean {
             "LastRefusal", "queue ORDERS: MQRC_Q_FULL 2053"));
     private int count = 1;
     public RuntimeException refusal;
+    public boolean due = true;
 
     public FakeDeadLetters in(MBeanServer server, String port) throws Exception {
         server.registerMBean(new StandardMBean(this, DeadLetterQueueMXBean.class, true), new ObjectName(
@@ -33,6 +34,16 @@ public final class FakeDeadLetters implements DeadLetterQueueMXBean {
     public FakeDeadLetters with(String field, String value) {
         texts.put(field, value);
         return this;
+    }
+
+    @Override
+    public boolean isScheduleDue() {
+        return due;
+    }
+
+    @Override
+    public OpenDeadLetter[] browseAll(int most) {
+        return browse("", most);
     }
 
     @Override

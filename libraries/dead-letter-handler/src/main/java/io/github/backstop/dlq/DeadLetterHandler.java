@@ -9,6 +9,7 @@ import io.github.backstop.dlq.rules.ControlData;
 import io.github.backstop.dlq.rules.RulesTable;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /**
@@ -26,6 +27,7 @@ public final class DeadLetterHandler {
     private final RulesTable table;
     private final Consumer<String> report;
     private final Standing standing;
+    private BiConsumer<String, String> departures = (messageId, text) -> { };
     private volatile boolean cancelled;
     private int taken;
     private int refused;
@@ -48,6 +50,11 @@ public final class DeadLetterHandler {
         this.queue = queue;
         this.table = table;
         this.report = report;
+    }
+
+    /** The listener gets the id of each message that leaves the queue, and words for where it went. */
+    public void tellDepartures(BiConsumer<String, String> listener) {
+        departures = listener;
     }
 
     /** Ends {@link #run} after the current unit of work. */
@@ -174,6 +181,9 @@ public final class DeadLetterHandler {
             idleSince = System.nanoTime();
             say(HandlerMessage.DONE, letter.messageId(), reason(letter), destination(letter), line(attempt),
                     table.action(attempt), outcome.where());
+            String done = table.action(attempt).puts() ? "sent from " + queue + " to " + outcome.where()
+                    : "discarded from " + queue;
+            departures.accept(letter.messageId(), done + " by the rule in line " + line(attempt));
         }
     }
 

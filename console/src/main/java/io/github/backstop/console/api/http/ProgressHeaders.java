@@ -13,6 +13,7 @@ import io.github.backstop.console.failures.Freshness;
 import io.github.backstop.console.failures.Histories;
 import io.github.backstop.console.failures.JobState;
 import io.github.backstop.console.failures.JobStatus;
+import io.github.backstop.console.failures.Location;
 import io.github.backstop.console.failures.MessagePage;
 import io.github.backstop.console.failures.SearchHit;
 import io.github.backstop.console.failures.SearchProgress;
@@ -98,6 +99,9 @@ public final class ProgressHeaders {
             headers.add(NOTICE, notice("The list is incomplete: it has only this server's latest jobs. %s",
                     list.problem()));
         } else if (answer instanceof JournalPage page) {
+            if (!page.now().isEmpty()) {
+                headers.add(NOTICE, notice("%s", page.now()));
+            }
             if (page.next() != null) {
                 headers.add(NOTICE, notice("Older entries: --before=%d", page.next()));
             }
@@ -137,9 +141,8 @@ public final class ProgressHeaders {
         }
         warn(found.unread(), headers);
         if (!found.history().isEmpty()) {
-            headers.add(NOTICE, notice("The search has found this message on no queue. This is its history."));
-        } else if (search.state() == JobState.DONE && found.hits().isEmpty()) {
-            headers.add(NOTICE, notice("%s", Histories.NOT_RECORDED));
+            headers.add(NOTICE, notice("The search has found this message on no queue. This is its history. %s",
+                    Histories.isOpen(found.history()) ? Location.LEFT_UNSEEN : ""));
         }
         found.hits().stream().map(hit -> commands(hit.state())).distinct()
                 .forEach(text -> headers.add(NOTICE, notice("%s", text)));

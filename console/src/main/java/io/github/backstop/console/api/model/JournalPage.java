@@ -10,4 +10,6 @@ import org.eclipse.microprofile.openapi.annotations.media.Schema;
 public record JournalPage(List<JournalEntry> entries,
         @Schema(description = "Pass it as before to get older entries; null on the last page.", nullable = true)
         Long next,
-        JournalStatus journal) { }
+        JournalStatus journal,
+        @Schema(description = "For the latest entries of one message, unless a commit ends them: where it is now. "
+                + "Otherwise empty.") String now) { }

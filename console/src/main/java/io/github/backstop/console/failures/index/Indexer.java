@@ -79,6 +79,11 @@ public final class Indexer implements AutoCloseable {
         return await(requestRefresh(), timeout);
     }
 
+    /** As {@link #refresh}, but of the other queues it opens only those that have changed. */
+    public boolean refreshDeadLetters(Duration timeout) {
+        return await(start(false, FailureQueue::isDeadLetterQueue), timeout);
+    }
+
     public synchronized CompletableFuture<Void> requestRefresh() {
         if (!urgentPassQueued) {
             urgentPassQueued = true;
@@ -107,17 +112,22 @@ public final class Indexer implements AutoCloseable {
     }
 
     private void start(boolean urgent) {
+        start(urgent, any -> false);
+    }
+
+    private synchronized CompletableFuture<Void> start(boolean urgent, Predicate<FailureQueue> wanted) {
         boolean all = urgent || expired;
         expired = false;
         busySince = pass.isDone() ? System.nanoTime() : busySince;
-        pass = CompletableFuture.runAsync(() -> run(urgent, all), thread);
+        pass = CompletableFuture.runAsync(() -> run(urgent, all, wanted), thread);
+        return pass;
     }
 
     private synchronized Duration busyFor() {
         return pass.isDone() ? Duration.ZERO : Duration.ofNanos(System.nanoTime() - busySince);
     }
 
-    private void run(boolean urgent, boolean all) {
+    private void run(boolean urgent, boolean all, Predicate<FailureQueue> wanted) {
         synchronized (this) {
             urgentPassQueued &= !urgent;
         }
@@ -130,7 +140,7 @@ public final class Indexer implements AutoCloseable {
             }
             QueueReadings readings = QueueReadings.of(ports.server(), !all);
             track(discovery.discover(sessions, readings, now(), urgent));
-            looks.pass(queues.values(), readings, sessions, now(), all, urgent);
+            looks.pass(queues.values(), readings, sessions, now(), wanted.or(any -> all), urgent);
             problem = "";
         } catch (RuntimeException | Error e) {
             problem = thread.isShutdown() ? "" : FailuresMessage.report("indexing", e);

@@ -10,6 +10,7 @@ import java.time.Instant;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * Chooses the queues that a pass opens. The queue watch reads the depths for everybody, so a queue is opened when its
@@ -21,14 +22,14 @@ final class Looks {
     /** The figures do not show that one message has replaced another, so a queue with messages is opened this often. */
     private static final Duration LOOK_INTERVAL = Duration.ofSeconds(10);
 
-    /** @param all whether to open every queue, whatever the watch says */
-    void pass(Collection<TrackedQueue> queues, QueueReadings readings, SessionGroup sessions, Instant now, boolean all,
-            boolean urgent) {
+    /** @param wanted the queues to open whatever the watch says */
+    void pass(Collection<TrackedQueue> queues, QueueReadings readings, SessionGroup sessions, Instant now,
+            Predicate<FailureQueue> wanted, boolean urgent) {
         int others = 0;
         for (TrackedQueue queue : queues.stream().sorted(Comparator.comparing(TrackedQueue::lookedAt)).toList()) {
             Optional<QueueSignal> reading = latest(queue.queue(), readings)
                     .filter(found -> found.sampledAt().plus(MAX_READING_AGE).isAfter(now));
-            if (all || queue.queue().isWrapped() || queue.needsLook(reading, now)
+            if (wanted.test(queue.queue()) || queue.queue().isWrapped() || queue.needsLook(reading, now)
                     || ((reading.isEmpty() || isDue(queue, now)) && ++others <= OTHERS_FOR_EACH_PASS)) {
                 queue.update(sessions, reading, urgent);
             } else {

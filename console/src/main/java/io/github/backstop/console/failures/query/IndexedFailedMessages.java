@@ -7,6 +7,7 @@ import io.github.backstop.console.failures.FailureGroup;
 import io.github.backstop.console.failures.FailureGroups;
 import io.github.backstop.console.failures.FailureOverview;
 import io.github.backstop.console.failures.Freshness;
+import io.github.backstop.console.failures.Location;
 import io.github.backstop.console.failures.MessagePage;
 import io.github.backstop.console.failures.MessageQuery;
 import io.github.backstop.console.failures.Requester;
@@ -30,6 +31,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -48,8 +50,10 @@ public final class IndexedFailedMessages implements FailedMessages {
     private final Indexer indexer;
     private final Selector selector;
     private final Searches searches;
+    private final Locator locator;
 
-    public IndexedFailedMessages(Indexer indexer, Selector selector, Searches searches) {
+    public IndexedFailedMessages(Indexer indexer, Selector selector, Searches searches, Locator locator) {
+        this.locator = locator;
         this.indexer = indexer;
         this.selector = selector;
         this.searches = searches;
@@ -219,6 +223,16 @@ public final class IndexedFailedMessages implements FailedMessages {
     @Override
     public void joinHistories() {
         indexer.refresh(BEFORE_AN_ACTION);
+    }
+
+    @Override
+    public void joinDeadLetters() {
+        indexer.refreshDeadLetters(BEFORE_AN_ACTION);
+    }
+
+    @Override
+    public Location locate(String port, Set<String> ids) {
+        return locator.find(port, ids);
     }
 
     @Override

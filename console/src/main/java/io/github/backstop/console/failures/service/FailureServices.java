@@ -11,6 +11,7 @@ import io.github.backstop.console.failures.actions.MovingJobs;
 import io.github.backstop.console.failures.actions.QueueContents;
 import io.github.backstop.console.failures.index.Indexer;
 import io.github.backstop.console.failures.query.IndexedFailedMessages;
+import io.github.backstop.console.failures.query.Locator;
 import io.github.backstop.console.failures.query.Searches;
 import io.github.backstop.console.failures.query.Selector;
 import io.github.backstop.console.failures.query.SharedPlans;
@@ -46,7 +47,8 @@ public final class FailureServices implements AutoCloseable {
         searches = new Searches(indexer, ports, journal, threads, () -> new KeptMessages(journal.database()),
                 () -> new MovingJobs(journal.database()));
         Selector selector = new Selector(indexer, ports, searches, new SharedPlans(journal.database()));
-        messages = new IndexedFailedMessages(indexer, selector, searches);
+        messages = new IndexedFailedMessages(indexer, selector, searches,
+                new Locator(ports, threads, () -> new KeptMessages(journal.database())));
         contents = new QueueContents(indexer, selector, ports, journal);
         jobs = new JobRunner(indexer, selector, ports, journal, threads, named("backstop-job-keeper"));
     }

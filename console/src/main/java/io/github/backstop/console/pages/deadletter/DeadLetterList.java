@@ -30,7 +30,11 @@ public record DeadLetterList(Visit visit, List<Letter> letters) {
     }
 
     /** One row. */
-    public record Letter(String id, Kind kind, String explanation, String putBy, String putTime, int length) { }
+    public record Letter(String id, Kind kind, String explanation, String putBy, String putTime, int length) {
+        public boolean hasHeader() {
+            return !kind.reason().isEmpty();
+        }
+    }
 
     static DeadLetterList of(Visit visit, List<OpenDeadLetter> letters) {
         return new DeadLetterList(visit, letters.stream().map(one -> new Letter(one.getMessageId(),
@@ -44,7 +48,8 @@ public record DeadLetterList(Visit visit, List<Letter> letters) {
 
     /** Returns the count of each kind, largest first. */
     public List<Map.Entry<Kind, Long>> kinds() {
-        return letters.stream().collect(Collectors.groupingBy(Letter::kind, Collectors.counting())).entrySet().stream()
+        return letters.stream().filter(Letter::hasHeader)
+                .collect(Collectors.groupingBy(Letter::kind, Collectors.counting())).entrySet().stream()
                 .sorted(Map.Entry.<Kind, Long>comparingByValue().reversed()
                         .thenComparing(kind -> kind.getKey().filter())).toList();
     }

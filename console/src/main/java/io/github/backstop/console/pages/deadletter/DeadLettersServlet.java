@@ -23,8 +23,7 @@ public class DeadLettersServlet extends ViewServlet {
     protected View view(Visit visit) {
         String port = visit.get("name");
         return switch (visit.link().path()) {
-            case "dead-letters/list" -> new View("deadletter/list",
-                    DeadLetterList.of(visit, letters.list(port, visit.get("filter"), DeadLetterList.LIMIT)));
+            case "dead-letters/list" -> new View("deadletter/list", list(visit, port));
             case "dead-letters/message" -> new View("deadletter/message", read(visit, port));
             case "dead-letters/state" -> new View("deadletter/state", redrive(visit, port));
             default -> new View("deadletter/page", redrive(visit, port));
@@ -34,6 +33,12 @@ public class DeadLettersServlet extends ViewServlet {
     @Override
     protected String notFound(Visit visit, NoSuchElementException missing) {
         return "This server has no listener port " + visit.get("name") + " on IBM MQ.";
+    }
+
+    private DeadLetterList list(Visit visit, String port) {
+        String filter = visit.get("filter");
+        return DeadLetterList.of(visit, filter.isBlank() ? letters.listAll(port, DeadLetterList.LIMIT)
+                : letters.list(port, filter, DeadLetterList.LIMIT));
     }
 
     private RedrivePage redrive(Visit visit, String port) {

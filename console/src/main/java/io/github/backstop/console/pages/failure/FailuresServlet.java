@@ -6,6 +6,7 @@ import io.github.backstop.console.failures.FailureGroup;
 import io.github.backstop.console.failures.FailureGroups;
 import io.github.backstop.console.failures.Histories;
 import io.github.backstop.console.failures.JobState;
+import io.github.backstop.console.failures.MessageContents;
 import io.github.backstop.console.failures.MessagePage;
 import io.github.backstop.console.failures.SearchHit;
 import io.github.backstop.console.failures.SearchResult;
@@ -18,6 +19,7 @@ import io.github.backstop.fleet.journal.JournalEntry;
 import io.github.backstop.fleet.journal.JournalStatus;
 import io.github.backstop.fleet.member.Fleet;
 import io.github.backstop.fleet.member.FleetPort;
+import io.github.backstop.fleet.ports.Ports;
 import jakarta.inject.Inject;
 import jakarta.servlet.annotation.WebServlet;
 import java.util.List;
@@ -35,6 +37,7 @@ public class FailuresServlet extends ViewServlet {
     @Inject transient FailedMessages messages;
     @Inject transient Journal journal;
     @Inject transient Fleet fleet;
+    @Inject transient MessageContents contents;
 
     /**
      * The groups of one port, or of all.
@@ -51,9 +54,13 @@ public class FailuresServlet extends ViewServlet {
         }
     }
 
-    /** One page of the messages that match, and for a search of all queues what it has found on the others. */
+    /**
+     * One page of the messages that match, and for a search of all queues what it has found on the others.
+     *
+     * @param matches of the first of those others, if the reader has asked for them
+     */
     public record Listing(Visit visit, Criteria criteria, Optional<FailureGroup> group, MessagePage page,
-            List<SearchHit> others, List<String> unread, List<JournalEntry> history) {
+            List<SearchHit> others, List<String> unread, List<JournalEntry> history, List<MatchedText> matches) {
 
         /** A finished list stands still, so that its rows can be read and ticked. */
         public boolean isGrowing() {
@@ -88,6 +95,18 @@ public class FailuresServlet extends ViewServlet {
                         List.of());
         return new View("failure/messages", new Listing(visit, criteria, criteria.group(messages), found.failed(),
                 cursor.isEmpty() ? found.others() : List.of(), found.unread(), !criteria.coversAllQueues() ? List.of()
-                        : new Histories(journal, messages).ofMissing(found, visit.get("port"), visit.get("text"))));
+                        : new Histories(journal, messages).ofMissing(found, visit.get("port"), visit.get("text")),
+                matches(visit, found)));
+    }
+
+    /** A running search is shown again and again, and would read each body as often. */
+    private List<MatchedText> matches(Visit visit, SearchResult found) {
+        boolean finished = found.failed().search().filter(search -> search.state() != JobState.RUNNING).isPresent();
+        if (!finished || !visit.operator() || !visit.choice("matches", "false", "true").equals("true")) {
+            return List.of();
+        }
+        Ports ports = new Ports(fleet.mbeans());
+        return found.others().stream().limit(MatchedText.MOST)
+                .map(hit -> MatchedText.read(hit, visit, ports, contents)).toList();
     }
 }

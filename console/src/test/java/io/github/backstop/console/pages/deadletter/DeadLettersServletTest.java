@@ -39,14 +39,6 @@ class DeadLettersServletTest {
     }
 
     @Test
-    void theListSaysWhereMessagesWithoutAHeaderAre() throws Exception {
-        new FakeDeadLetters().in(server, "LP");
-
-        assertThat(get("/dead-letters/list", Http.VIEWER, "name", "LP"))
-                .containsSubsequence("no dead-letter header (MQDLH)", "messages?place=DEAD_LETTER");
-    }
-
-    @Test
     void thePageShowsHowFarSendingBackIs() throws Exception {
         new FakeDeadLetters().in(server, "LP");
         assertThat(get("/dead-letters", Http.OPERATOR, "name", "LP")).contains("Redriving dead letters",

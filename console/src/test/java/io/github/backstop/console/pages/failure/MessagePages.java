@@ -45,6 +45,7 @@ public record MessagePages(MessageContents contents, BulkJobs jobs, Journal jour
         servlet.messages = server.failures.messages();
         servlet.journal = server.journal;
         servlet.fleet = server.fleet;
+        servlet.contents = server.failures.contents();
         servlet.doGet(http.request(), http.response());
         return http.body.toString();
     }

@@ -17,11 +17,17 @@ final class AuditBatch implements AutoCloseable {
     private final boolean moves;
     private final List<String> ids = new ArrayList<>();
     /** No message of the present batch was touched earlier. A unit of work can span two batches, so it lags by one. */
-    private Instant began = Instant.now();
-    private Instant flushed = began;
+    private Instant began;
+    private Instant flushed;
 
     /** @param moves whether the action takes its messages off their queue */
     AuditBatch(Audit audit, String operator, String text, boolean moves) {
+        this(audit, operator, text, moves, Instant.now());
+    }
+
+    AuditBatch(Audit audit, String operator, String text, boolean moves, Instant began) {
+        this.began = began;
+        flushed = began;
         this.moves = moves;
         this.audit = audit;
         this.operator = operator;

@@ -17,6 +17,7 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 
 /** Lists dead letters in open types. These must not name IBM's client themselves, because the console lacks it. */
 final class LetterListing {
@@ -24,16 +25,21 @@ final class LetterListing {
 
     private LetterListing() { }
 
-    /** Of a message with an MQDLH. */
     static OpenDeadLetter describe(Letter letter, String name) {
-        DeadLetterHeader dead = letter.header().orElseThrow();
         MQMessage descriptor = letter.descriptor();
+        int length = Math.max(descriptor.getTotalMessageLength(), letter.data().length);
+        boolean persistent = descriptor.persistence != CMQC.MQPER_NOT_PERSISTENT;
+        if (letter.header().isEmpty()) {
+            String put = descriptor.putDateTime == null ? "" : descriptor.putDateTime.toInstant().toString();
+            return new OpenDeadLetter(name, "", "", "", "", put,
+                    Objects.toString(descriptor.putApplicationName, "").strip(),
+                    Objects.toString(descriptor.format, "").strip(), length, persistent, descriptor.backoutCount);
+        }
+        DeadLetterHeader dead = letter.header().get();
         return new OpenDeadLetter(name, Reasons.describe(dead.reason()),
                 Reasons.inWords(dead.reason()), dead.destinationQueue().strip(),
                 dead.destinationQueueManager().strip(), putTime(dead), dead.putApplName().strip(),
-                dead.format().strip(), Math.max(descriptor.getTotalMessageLength(), letter.data().length)
-                        - DeadLetterHeader.LENGTH, descriptor.persistence != CMQC.MQPER_NOT_PERSISTENT,
-                descriptor.backoutCount);
+                dead.format().strip(), length - DeadLetterHeader.LENGTH, persistent, descriptor.backoutCount);
     }
 
     private static String putTime(DeadLetterHeader dead) {

@@ -80,11 +80,19 @@ public final class ManagedDeadLetters implements DeadLetterQueueMXBean {
 
     @Override
     public OpenDeadLetter[] browse(String filter, int most) {
+        Pattern pattern = RedriveOrder.of(filter, "", 0, 0, true).filter();
+        return list(letter -> letter.header().isPresent() && pattern.matches(letter.facts()), most);
+    }
+
+    @Override
+    public OpenDeadLetter[] browseAll(int most) {
+        return list(any -> true, most);
+    }
+
+    private OpenDeadLetter[] list(Predicate<Letter> wanted, int most) {
         if (most < 1 || most > MOST) {
             throw new IllegalArgumentException("a limit of " + most + " messages: 1 to " + MOST + " is allowed");
         }
-        Pattern pattern = RedriveOrder.of(filter, "", 0, 0, true).filter();
-        Predicate<Letter> wanted = letter -> letter.header().isPresent() && pattern.matches(letter.facts());
         return on((manager, queue) -> OperatorQueue.list(manager, queue, seen -> wanted.test(Letter.of(seen)), most))
                 .stream().map(listed -> LetterListing.describe(Letter.of(listed.message()), listed.id()))
                 .toArray(OpenDeadLetter[]::new);
@@ -296,7 +304,11 @@ public final class ManagedDeadLetters implements DeadLetterQueueMXBean {
         DeadLetterHandler one = new DeadLetterHandler(manager, table.control().inputQueue().isEmpty() ? queue
                 : table.control().inputQueue(), table, standing, OperatorMessage::log);
         begun(one);
-        HandlerResult result = one.pass();
+        HandlerResult result;
+        try (RulesAudit moves = new RulesAudit(audit, operator)) {
+            one.tellDepartures(moves::add);
+            result = one.pass();
+        }
         String text = where + result.taken() + " messages were taken away, " + result.refused() + " tries were refused"
                 + (result.cancelled() ? "; it was cancelled" : "");
         if (result.taken() + result.refused() > 0) {
@@ -306,6 +318,11 @@ public final class ManagedDeadLetters implements DeadLetterQueueMXBean {
             audit.record(operator, "applied dead-letter rules: " + text, List.of());
         }
         return text;
+    }
+
+    @Override
+    public boolean isScheduleDue() {
+        return scheduled.isDue();
     }
 
     @Override

@@ -3,7 +3,7 @@ package io.github.backstop.dlq.management;
 
 import javax.management.ConstructorParameters;
 
-/** A message with an MQDLH, without its body; composite data for JMX. */
+/** A message of a dead-letter queue, without its body; composite data for JMX. */
 public final class OpenDeadLetter {
     private final String messageId;
     private final String reason;

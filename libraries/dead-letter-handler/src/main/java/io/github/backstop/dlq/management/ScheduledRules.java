@@ -28,7 +28,7 @@ final class ScheduledRules {
 
     String run(String operator) {
         RulesSchedule now = schedule.get();
-        if (now.file().isBlank() || !isDue(now)) {
+        if (!begins(now)) {
             return "";
         }
         try {
@@ -44,13 +44,21 @@ final class ScheduledRules {
         }
     }
 
+    boolean isDue() {
+        return isDue(schedule.get());
+    }
+
     private synchronized boolean isDue(RulesSchedule now) {
-        long time = System.nanoTime();
-        if (now.file().equals(lastFile) && time - lastBegin < now.interval().toNanos()) {
+        return !now.file().isBlank()
+                && (!now.file().equals(lastFile) || System.nanoTime() - lastBegin >= now.interval().toNanos());
+    }
+
+    private synchronized boolean begins(RulesSchedule now) {
+        if (!isDue(now)) {
             return false;
         }
         lastFile = now.file();
-        lastBegin = time;
+        lastBegin = System.nanoTime();
         return true;
     }
 
