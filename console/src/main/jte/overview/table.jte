@@ -82,7 +82,7 @@
             <th title="The last 15 minutes">
               <span class="toned good">Commits</span> /
               <span class="toned bad">failures</span></th>
-            <th>Cause</th>
+            <th class="cause">Cause</th>
             @if(visit.operator())
               <th class="number">@if(several)All servers@else<span class="hidden">Actions</span>@endif</th>
             @endif
