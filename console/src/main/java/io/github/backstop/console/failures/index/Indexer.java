@@ -81,7 +81,12 @@ public final class Indexer implements AutoCloseable {
 
     /** As {@link #refresh}, but of the other queues it opens only those that have changed. */
     public boolean refreshDeadLetters(Duration timeout) {
-        return await(start(false, FailureQueue::isDeadLetterQueue), timeout);
+        return await(startForDeadLetters(), timeout);
+    }
+
+    private synchronized CompletableFuture<Void> startForDeadLetters() {
+        start(false, FailureQueue::isDeadLetterQueue);
+        return pass;
     }
 
     public synchronized CompletableFuture<Void> requestRefresh() {
@@ -115,12 +120,11 @@ public final class Indexer implements AutoCloseable {
         start(urgent, any -> false);
     }
 
-    private synchronized CompletableFuture<Void> start(boolean urgent, Predicate<FailureQueue> wanted) {
+    private synchronized void start(boolean urgent, Predicate<FailureQueue> wanted) {
         boolean all = urgent || expired;
         expired = false;
         busySince = pass.isDone() ? System.nanoTime() : busySince;
         pass = CompletableFuture.runAsync(() -> run(urgent, all, wanted), thread);
-        return pass;
     }
 
     private synchronized Duration busyFor() {

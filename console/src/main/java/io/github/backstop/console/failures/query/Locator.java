@@ -42,8 +42,8 @@ public final class Locator {
         if (!room.tryAcquire()) {
             return late;
         }
-        CompletableFuture<Location> look = CompletableFuture.supplyAsync(() -> onAllMembers(port, ids), threads);
-        look.whenComplete((found, failure) -> room.release());
+        CompletableFuture<Location> look = CompletableFuture.supplyAsync(() -> onAllMembers(port, ids), threads)
+                .whenComplete((found, failure) -> room.release());
         return Indexer.await(look, PATIENCE) ? look.join() : late;
     }
 

@@ -72,7 +72,8 @@ public final class Diagnoses {
     }
 
     public static Diagnosis ofFailing(FleetPort port) {
-        return new Diagnoses(port.name(), port.failing().condition(), "", "", port.figures(), false).failures().failing();
+        return new Diagnoses(port.name(), port.failing().condition(), "", "", port.figures(), false).failures()
+                .failing();
     }
 
     private Diagnosis make() {
