@@ -3,7 +3,6 @@ package io.github.backstop.description.install;
 
 import io.github.backstop.description.server.Change;
 import io.github.backstop.description.server.ServerObject;
-import io.github.backstop.description.server.ServerObject.Id;
 import io.github.backstop.description.server.ServerObject.Kind;
 import io.github.backstop.description.server.Work;
 import java.io.IOException;
@@ -39,10 +38,10 @@ final class Comparison {
 
     private final Rules rules;
     private final Checksums checksums;
-    private final Map<Id, ServerObject> installed;
-    private final List<Map<Id, ServerObject>> unfinished;
+    private final Map<ServerObject.Id, ServerObject> installed;
+    private final List<Map<ServerObject.Id, ServerObject>> unfinished;
 
-    private final Map<Id, ServerObject> objects = new LinkedHashMap<>();
+    private final Map<ServerObject.Id, ServerObject> objects = new LinkedHashMap<>();
     private final List<Change> changes = new ArrayList<>();
     private final List<String> kept = new ArrayList<>();
     private final List<String> conflicts = new ArrayList<>();
@@ -53,7 +52,7 @@ final class Comparison {
         this.checksums = checksums;
         installed = byId(record.installed().orElse(Release.NONE).objects());
         unfinished = record.unfinished().stream().map(release -> byId(release.objects())).toList();
-        Map<Id, ServerObject> others = byId(server);
+        Map<ServerObject.Id, ServerObject> others = byId(server);
         for (ServerObject wanted : file) {
             ServerObject found = others.remove(wanted.id());
             if (found == null) {
@@ -72,8 +71,8 @@ final class Comparison {
         return object.kind() == Kind.ADAPTER || object.kind() == Kind.CONSOLE;
     }
 
-    static Map<Id, ServerObject> byId(List<ServerObject> objects) {
-        Map<Id, ServerObject> byId = new LinkedHashMap<>();
+    static Map<ServerObject.Id, ServerObject> byId(List<ServerObject> objects) {
+        Map<ServerObject.Id, ServerObject> byId = new LinkedHashMap<>();
         objects.forEach(object -> byId.put(object.id(), object));
         return byId;
     }
@@ -232,7 +231,7 @@ final class Comparison {
     }
 
     private boolean wasBeingChanged(ServerObject last) throws IOException {
-        for (Map<Id, ServerObject> release : unfinished) {
+        for (Map<ServerObject.Id, ServerObject> release : unfinished) {
             if (!release.containsKey(last.id()) || !isSame(last, release.get(last.id()))) {
                 return true;
             }
@@ -240,7 +239,7 @@ final class Comparison {
         return false;
     }
 
-    private List<ServerObject> earlier(Id id) {
+    private List<ServerObject> earlier(ServerObject.Id id) {
         return Stream.concat(Stream.of(installed), unfinished.stream()).map(release -> release.get(id))
                 .filter(Objects::nonNull).toList();
     }

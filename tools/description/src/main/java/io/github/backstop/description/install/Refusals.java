@@ -3,7 +3,6 @@ package io.github.backstop.description.install;
 
 import io.github.backstop.description.server.RefusedException;
 import io.github.backstop.description.server.ServerObject;
-import io.github.backstop.description.server.ServerObject.Id;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -24,7 +23,7 @@ final class Refusals {
     }
 
     void ofPoolNames(List<ServerObject> file, Survey server) {
-        Map<Id, ServerObject> found = Comparison.byId(server.objects());
+        Map<ServerObject.Id, ServerObject> found = Comparison.byId(server.objects());
         for (ServerObject wanted : file) {
             for (String name : RECOVERY_NAMES) {
                 String present = found.getOrDefault(wanted.id(), wanted).property(name);

@@ -2,7 +2,6 @@
 package io.github.backstop.description.install;
 
 import io.github.backstop.description.server.ServerObject;
-import io.github.backstop.description.server.ServerObject.Id;
 import io.github.backstop.description.server.ServerObject.Kind;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -26,7 +25,7 @@ public record Release(List<ServerObject> objects, Set<String> ports, Set<Subscri
 
     /** Returns this with the other's adapter, console and data source jars, which work only with each other. */
     Release withBackstopOf(Release other) {
-        Map<Id, ServerObject> others = Comparison.byId(other.objects);
+        Map<ServerObject.Id, ServerObject> others = Comparison.byId(other.objects);
         Map<Path, Path> jars = new HashMap<>();
         other.objects.stream().flatMap(object -> object.files().stream()).filter(Checksums::isBackstopsJar)
                 .forEach(jar -> jars.put(jar.getFileName(), jar));

@@ -8,7 +8,6 @@ import io.github.backstop.description.server.Interruption;
 import io.github.backstop.description.server.RefusedException;
 import io.github.backstop.description.server.ServerDriver;
 import io.github.backstop.description.server.ServerObject;
-import io.github.backstop.description.server.ServerObject.Id;
 import io.github.backstop.description.server.Work;
 import java.io.IOException;
 import java.util.List;
@@ -140,14 +139,14 @@ record Rollout(ServerDriver driver, PortWatch watch, RecordDirectory directory, 
     /** A file that stays because somebody has deployed it by hand must outlast the change of its object. */
     private Work withCopies(Work work) throws IOException {
         List<ServerObject> objects = directory.keep(work.objects(), checksums);
-        Map<Id, ServerObject> copies = Comparison.byId(objects);
+        Map<ServerObject.Id, ServerObject> copies = Comparison.byId(objects);
         return new Work(work.changes().stream().map(change -> new Change(change.before(),
                 change.after().map(object -> copies.get(object.id())), change.filesChanged())).toList(), objects,
                 work.variables(), work.changedVariables(), work.restart());
     }
 
     private static List<ServerObject> withKnownFiles(List<ServerObject> objects, Release installed) {
-        Map<Id, ServerObject> recorded = Comparison.byId(installed.objects());
+        Map<ServerObject.Id, ServerObject> recorded = Comparison.byId(installed.objects());
         return objects.stream().map(object -> object.files().isEmpty()
                 ? object.withFiles(recorded.getOrDefault(object.id(), object).files()) : object).toList();
     }

@@ -79,7 +79,7 @@ public final class Secrets {
 
     /** Replaces each value by its variable, because a server may quote one in its refusal. */
     public String hiddenIn(String text) {
-        Map<String, String> names = new TreeMap<>(Comparator.comparing(String::length).reversed()
+        Map<String, String> names = new TreeMap<>(Comparator.comparingInt(String::length).reversed()
                 .thenComparing(Comparator.naturalOrder()));
         variables.forEach((name, value) -> {
             if (value.length() >= SHORTEST_HIDDEN || (!value.isBlank() && Wording.namesSecret(name))) {

@@ -6,7 +6,6 @@ import io.github.backstop.description.install.PortConsole.PortState;
 import io.github.backstop.description.server.RefusedException;
 import io.github.backstop.description.server.ServerDriver;
 import io.github.backstop.description.server.ServerObject;
-import io.github.backstop.description.server.ServerObject.Id;
 import io.github.backstop.description.server.ServerObject.Kind;
 import java.io.IOException;
 import java.util.HashSet;
@@ -59,7 +58,7 @@ record Survey(List<ServerObject> objects, boolean running, Map<String, PortState
     /** Returns what a server without a record has, as if it had been installed. */
     Release asInstalled(Release wanted, PortConsole console)
             throws IOException, InterruptedException, RefusedException {
-        Map<Id, ServerObject> file = Comparison.byId(wanted.objects());
+        Map<ServerObject.Id, ServerObject> file = Comparison.byId(wanted.objects());
         List<ServerObject> own = objects.stream()
                 .map(found -> withoutSecrets(found, file.getOrDefault(found.id(), found.withProperties(Map.of()))))
                 .toList();

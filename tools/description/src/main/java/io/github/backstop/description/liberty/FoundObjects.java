@@ -10,7 +10,6 @@ import static io.github.backstop.description.liberty.LibertyElements.TYPE;
 import static io.github.backstop.description.liberty.LibertyElements.attributes;
 
 import io.github.backstop.description.server.ServerObject;
-import io.github.backstop.description.server.ServerObject.Id;
 import io.github.backstop.description.server.ServerObject.Kind;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
@@ -38,7 +37,7 @@ final class FoundObjects {
             Set.of("recoverOnStartup", "heuristicRetryInterval", "totalTranLifetimeTimeout"));
 
     private final LibertyConfiguration configuration;
-    private final Map<Id, List<Element>> elements = new LinkedHashMap<>();
+    private final Map<ServerObject.Id, List<Element>> elements = new LinkedHashMap<>();
     private final Map<String, List<Element>> byTagAndId = new LinkedHashMap<>();
 
     FoundObjects(LibertyConfiguration configuration) {
@@ -48,12 +47,12 @@ final class FoundObjects {
             byTagAndId.computeIfAbsent(element.getTagName() + " " + id, key -> new ArrayList<>()).add(element);
         }
         byTagAndId.values().forEach(merged -> identify(merged).ifPresent(id -> add(id, merged)));
-        children(configuration.named("featureManager"), "feature").forEach(feature -> add(new Id(Kind.SETTING,
+        children(configuration.named("featureManager"), "feature").forEach(feature -> add(key(Kind.SETTING,
                 LibertyElements.FEATURE + feature.getTextContent().strip()), List.of(feature)));
     }
 
     /** Returns the elements that Liberty merges into the object. */
-    List<Element> elements(Id id) {
+    List<Element> elements(ServerObject.Id id) {
         return elements.getOrDefault(id, List.of());
     }
 
@@ -62,10 +61,10 @@ final class FoundObjects {
     }
 
     /** Returns those that are known, or belong to Backstop. */
-    List<ServerObject> objects(Set<Id> known) throws IOException {
+    List<ServerObject> objects(Set<ServerObject.Id> known) throws IOException {
         List<ServerObject> objects = new ArrayList<>();
-        for (Map.Entry<Id, List<Element>> entry : elements.entrySet()) {
-            Id id = entry.getKey();
+        for (Map.Entry<ServerObject.Id, List<Element>> entry : elements.entrySet()) {
+            ServerObject.Id id = entry.getKey();
             if (known.contains(id) || isOfBackstop(id, entry.getValue())) {
                 ServerObject object = ServerObject.of(id.kind(), id.name(), properties(id, entry.getValue()));
                 List<Path> files = places(object);
@@ -97,37 +96,41 @@ final class FoundObjects {
                 .orElse(fileName(object.property(LOCATION)).replaceFirst("\\.\\w+$", ""));
     }
 
-    private void add(Id id, List<Element> merged) {
+    private void add(ServerObject.Id id, List<Element> merged) {
         elements.computeIfAbsent(id, key -> new ArrayList<>()).addAll(merged);
     }
 
-    private Optional<Id> identify(List<Element> merged) {
+    private Optional<ServerObject.Id> identify(List<Element> merged) {
         String tag = merged.get(0).getTagName();
         Optional<String> jndiName = last(merged, "jndiName");
         if (APPLICATION.matcher(tag).matches()) {
             return last(merged, LOCATION).map(FoundObjects::fileName).map(file -> CONSOLE.matcher(file).matches()
-                    ? new Id(Kind.CONSOLE, ADAPTER) : new Id(Kind.APPLICATION, file));
+                    ? key(Kind.CONSOLE, ADAPTER) : key(Kind.APPLICATION, file));
         }
         return switch (tag) {
-            case "executor", "transaction" -> Optional.of(new Id(Kind.SETTING, tag));
-            case "jndiEntry" -> jndiName.map(name -> new Id(Kind.SETTING, LibertyElements.JNDI_STRING + name));
-            case "resourceAdapter" -> last(merged, ID).filter(ADAPTER::equals).map(id -> new Id(Kind.ADAPTER, id));
+            case "executor", "transaction" -> Optional.of(key(Kind.SETTING, tag));
+            case "jndiEntry" -> jndiName.map(name -> key(Kind.SETTING, LibertyElements.JNDI_STRING + name));
+            case "resourceAdapter" -> last(merged, ID).filter(ADAPTER::equals).map(id -> key(Kind.ADAPTER, id));
             case "jmsConnectionFactory", "jmsQueueConnectionFactory", "jmsTopicConnectionFactory" ->
-                    jndiName.map(name -> new Id(Kind.FACTORY, name));
-            case "jmsQueue", "jmsTopic", "jmsDestination" -> jndiName.map(name -> new Id(Kind.DESTINATION, name));
-            case "adminObject" -> jndiName.map(name -> new Id(Kind.PORT, name));
-            case "jmsActivationSpec" -> last(merged, ID).map(id -> new Id(Kind.ACTIVATION, id));
-            case "dataSource" -> jndiName.map(name -> new Id(Kind.DATA_SOURCE, name));
+                    jndiName.map(name -> key(Kind.FACTORY, name));
+            case "jmsQueue", "jmsTopic", "jmsDestination" -> jndiName.map(name -> key(Kind.DESTINATION, name));
+            case "adminObject" -> jndiName.map(name -> key(Kind.PORT, name));
+            case "jmsActivationSpec" -> last(merged, ID).map(id -> key(Kind.ACTIVATION, id));
+            case "dataSource" -> jndiName.map(name -> key(Kind.DATA_SOURCE, name));
             default -> Optional.empty();
         };
     }
 
-    private static boolean isOfBackstop(Id id, List<Element> merged) {
+    private static ServerObject.Id key(Kind kind, String name) {
+        return new ServerObject.Id(kind, name);
+    }
+
+    private static boolean isOfBackstop(ServerObject.Id id, List<Element> merged) {
         return id.kind() == Kind.ADAPTER || (id.kind() == Kind.APPLICATION && TRIAL_BEANS.contains(id.name()))
                 || propertiesTag(merged).startsWith(PROPERTIES);
     }
 
-    private Map<String, String> properties(Id id, List<Element> merged) throws IOException {
+    private Map<String, String> properties(ServerObject.Id id, List<Element> merged) throws IOException {
         Map<String, String> properties = new LinkedHashMap<>();
         children(merged, "properties").forEach(child -> properties.putAll(all(child)));
         String tag = merged.get(0).getTagName();
@@ -155,7 +158,7 @@ final class FoundObjects {
         Map<String, String> values = new TreeMap<>();
         merged.forEach(element -> values.putAll(all(element)));
         values.keySet().retainAll(SETTINGS.getOrDefault(tag, Set.of()));
-        return values;
+        return Map.copyOf(values);
     }
 
     private Map<String, String> dataSource(List<Element> merged) throws IOException {

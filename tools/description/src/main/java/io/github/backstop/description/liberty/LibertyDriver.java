@@ -134,8 +134,11 @@ public final class LibertyDriver implements ServerDriver {
             location.progress().accept("Stopping Liberty");
             program.stop();
         } else {
-            PrivateFiles.write(serverXml, "<!-- Backstop's objects are in configDropins/defaults/backstop.xml. -->\n"
-                    + "<server>\n</server>\n");
+            PrivateFiles.write(serverXml, """
+                    <!-- Backstop's objects are in configDropins/defaults/backstop.xml. -->
+                    <server>
+                    </server>
+                    """);
         }
         if (!work.changedVariables().isEmpty()) {
             Path file = directory.resolve("server.env");
