@@ -6,13 +6,15 @@ import static org.assertj.core.api.Assertions.contentOf;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
-/** Payara Server on the guide's route, with asadmin in place of the forms. Its shells have no variables. */
+/** A Payara Server as the guide has it, with asadmin in place of the forms. Its shells have no variables. */
 final class GuidePayara implements AutoCloseable {
     static final String DOMAIN = "payara/glassfish/domains/domain1";
     static final String PORT = "resources.admin-object-resource.lp/orders.property.";
@@ -48,35 +50,6 @@ final class GuidePayara implements AutoCloseable {
         run("asadmin deploy deploy/sample.jar");
     }
 
-    /** @param preparation commands for the script's shell */
-    void goToProduction(String preparation) throws IOException {
-        start(preparation + productionSteps().get(0));
-        run("asadmin set " + PORT + "maximumRetries= " + PORT + "keepOrder=false");
-        run(productionSteps().get(1));
-    }
-
-    /** Returns its output. */
-    String runTheScript() throws IOException {
-        return start(productionSteps().get(0));
-    }
-
-    private List<String> productionSteps() throws IOException {
-        return shop.installedPage("guide/production.md", "Payara's admin console");
-    }
-
-    /** Takes the manual's steps for a domain that has the console's EAR. */
-    void upgrade(String startCommand) throws IOException {
-        run("asadmin stop-domain");
-        shop.replaceTheFiles();
-        shop.page(Installation.UPGRADING, "Payara Micro or a single Payara Server").subList(0, 2).forEach(this::run);
-        start(startCommand);
-        run("asadmin deploy --force=true deploy/backstop-no-rar.ear");
-    }
-
-    void restart() {
-        start("asadmin stop-domain; asadmin start-domain");
-    }
-
     /** Runs commands that end with a start, which Payara reports before it has loaded the applications. */
     String start(String script) {
         String output = run(script);
@@ -96,6 +69,15 @@ final class GuidePayara implements AutoCloseable {
         return payara.httpPort();
     }
 
+    String domainXml() {
+        return contentOf(shop.file(DOMAIN + "/config/domain.xml").toFile(), StandardCharsets.UTF_8);
+    }
+
+    String nodeId() {
+        return Pattern.compile("name=\"xa-servername\" value=\"([^\"]+)").matcher(domainXml()).results().findFirst()
+                .orElseThrow().group(1);
+    }
+
     String environment() {
         return contentOf(Path.of("/proc/" + java().orElseThrow().pid(), "environ").toFile());
     }
@@ -105,7 +87,7 @@ final class GuidePayara implements AutoCloseable {
                 .flatMap(file -> ProcessHandle.of(Long.parseLong(contentOf(file.toFile()).strip())));
     }
 
-    private void kill() {
+    void kill() {
         java().ifPresent(ProcessHandle::destroyForcibly);
     }
 

@@ -14,19 +14,15 @@ final class LastRelease {
 
     private LastRelease() { }
 
+    /** Builds it from the git history, and keeps it for later runs. Tests in other JVMs wait meanwhile. */
     static Path zip() throws IOException {
-        return zipOf(VERSION, COMMIT);
-    }
-
-    /** Builds a release from the git history, and keeps it for later runs. Tests in other JVMs wait meanwhile. */
-    static Path zipOf(String version, String commit) throws IOException {
-        Path sources = Files.createDirectories(Path.of(System.getProperty("servers.target"), "release-" + commit));
-        Path zip = sources.resolve("tools/distribution/target/backstop-" + version + "-dist.zip");
+        Path sources = Files.createDirectories(Path.of(System.getProperty("servers.target"), "release-" + COMMIT));
+        Path zip = sources.resolve("tools/distribution/target/backstop-" + VERSION + "-dist.zip");
         try (FileChannel building = FileChannel.open(sources.resolve("build.lock"), StandardOpenOption.CREATE,
                 StandardOpenOption.WRITE)) {
             building.lock();
             if (!Files.exists(zip)) {
-                new Command(sources, "build", "bash", "-eo", "pipefail", "-c", "git -C \"$0\" archive " + commit
+                new Command(sources, "build", "bash", "-eo", "pipefail", "-c", "git -C \"$0\" archive " + COMMIT
                         + " | tar -x; mvn -B -ntp package -Dmaven.test.skip -pl tools/distribution -am",
                         Path.of("../..").toAbsolutePath()).run();
             }
