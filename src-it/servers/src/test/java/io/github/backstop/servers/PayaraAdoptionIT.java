@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.Statement;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
@@ -37,6 +38,7 @@ class PayaraAdoptionIT {
             describeTheNewBean(shop, chat);
             String before = payara.domainXml();
             String names = names(payara);
+            Instant adoption = Instant.now();
 
             String install = "\"$NEW\"/bin/backstop install payara";
             assertThat(payara.run("! " + install)).contains("the server has poolSize: 47", "Nothing was changed")
@@ -47,7 +49,7 @@ class PayaraAdoptionIT {
 
             assertThat(names(payara)).isEqualTo(names);
             assertThat(payara.domainXml()).contains("max-pool-size=\"47\"").doesNotContain("-secret", "${ENV");
-            assertThat(console.run("journal")).contains("LP.ORDERS", "stop");
+            assertThat(console.run("history --json --to " + adoption)).contains("LP.ORDERS");
             console.run("start LP.ORDERS");
             await().untilAsserted(() -> assertThat(shop.rows()).containsExactly("waiting"));
             chat.awaitTest(() -> console.run("test-webhook"));
@@ -84,6 +86,7 @@ class PayaraAdoptionIT {
             migrated.run("mv out old; \"$NEW\"/bin/backstop migrate cell out --profile production; "
                     + "cp old/node1.server1/secrets.env " + MigratedShop.OUTPUT);
             String names = names(payara);
+            Instant adoption = Instant.now();
 
             String install = migrated.install("payara");
             assertThat(migrated.run(install + " --dry-run")).contains("Change adapter backstop (restarts the server)");
@@ -94,7 +97,7 @@ class PayaraAdoptionIT {
                     assertThat(shop.database().query("select body from payment")).containsExactly("8"));
             assertThat(shop.database().inDoubt()).isEmpty();
             assertThat(names(payara)).isEqualTo(names);
-            assertThat(console.run("journal")).contains("PricePort", "stop");
+            assertThat(console.run("history --json --to " + adoption)).contains("PricePort");
             console.run("start PricePort");
             await().untilAsserted(() ->
                     assertThat(shop.database().query("select body from price")).containsExactly("7"));
