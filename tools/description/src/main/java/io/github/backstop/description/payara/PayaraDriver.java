@@ -82,6 +82,10 @@ public final class PayaraDriver implements ServerDriver {
 
     /** Returns whether a variable that was only an alias must now be in the server's environment too. */
     private boolean movesAVariable(Change change) {
+        ServerObject object = change.object();
+        if (object.files().isEmpty() && object.properties().values().stream().noneMatch(text -> text.contains("${"))) {
+            return false; // spares reading the domain for each of many ports
+        }
         try {
             DomainPlan plan = DomainPlan.of(domain, new Work(List.of(), List.of(), Map.of(), Set.of(), false));
             Set<String> read = plan.referencesOf(change.after().stream().toList()).all();
