@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.description.payara;
 
-import io.github.backstop.description.payara.Resource.Type;
 import io.github.backstop.description.server.Change;
 import io.github.backstop.description.server.RefusedException;
 import io.github.backstop.description.server.ServerObject;
@@ -72,10 +71,10 @@ record DomainChecks(DomainPlan plan) {
 
     private void checkExisting(Change change, Resource resource) throws RefusedException {
         Set<String> leaving = removed().map(ServerObject::name).collect(Collectors.toSet());
-        boolean isPool = resource.type() == Type.CONNECTOR_POOL || resource.type() == Type.JDBC_POOL;
+        boolean isPool = resource.type() == ResourceType.CONNECTOR_POOL || resource.type() == ResourceType.JDBC_POOL;
         List<String> users = (isPool ? plan.xml().namesOf(resource) : List.of(resource.name())).stream()
                 .filter(name -> !leaving.contains(name)).toList();
-        if (change.isAddition() && resource.type() != Type.ADAPTER_CONFIG && !users.isEmpty()) {
+        if (change.isAddition() && resource.type() != ResourceType.ADAPTER_CONFIG && !users.isEmpty()) {
             throw new RefusedException("The domain has a " + resource.type().element + " " + resource.name()
                     + " for another purpose. Give " + change.object().name() + " another name, or another pool.");
         }

@@ -1,10 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.description.payara;
 
-import io.github.backstop.description.payara.Resource.Type;
 import io.github.backstop.description.server.Change;
 import io.github.backstop.description.server.ServerObject;
-import io.github.backstop.description.server.ServerObject.Id;
 import io.github.backstop.description.server.ServerObject.Kind;
 import io.github.backstop.description.server.Work;
 import java.io.IOException;
@@ -34,7 +32,7 @@ record DomainPlan(Domain domain, DomainXml xml, Aliases aliases, Work work) {
         Optional<Resource> stored = switch (object.kind()) {
             case FACTORY -> xml.connectorPool(object.name());
             case DATA_SOURCE -> xml.jdbcPool(object.name());
-            case PORT -> xml.resource(Type.ADMIN_OBJECT, object.name())
+            case PORT -> xml.resource(ResourceType.ADMIN_OBJECT, object.name())
                     .filter(one -> ObjectResources.administered(one).kind() == Kind.PORT);
             default -> Optional.empty();
         };
@@ -66,7 +64,8 @@ record DomainPlan(Domain domain, DomainXml xml, Aliases aliases, Work work) {
 
     /** Returns the unchanged objects that read a variable from the environment and are to read its alias, or back. */
     List<ServerObject> respelt() {
-        Set<Id> changed = work.changes().stream().map(change -> change.object().id()).collect(Collectors.toSet());
+        Set<ServerObject.Id> changed = work.changes().stream().map(change -> change.object().id())
+                .collect(Collectors.toSet());
         return work.objects().stream().filter(object -> !changed.contains(object.id()) && isRespelt(object)).toList();
     }
 
@@ -104,7 +103,7 @@ record DomainPlan(Domain domain, DomainXml xml, Aliases aliases, Work work) {
                 .toList();
         Set<List<Object>> ownResources = own.stream().flatMap(object -> withVariables(object).stream())
                 .map(resource -> List.<Object>of(resource.type(), resource.name())).collect(Collectors.toSet());
-        Stream.of(Type.values()).flatMap(type -> xml.resources(type).stream())
+        Stream.of(ResourceType.values()).flatMap(type -> xml.resources(type).stream())
                 .filter(resource -> !ownResources.contains(List.of(resource.type(), resource.name())))
                 .forEach(resource -> resource.properties().values().forEach(references::add));
         Map<String, String> otherProperties = new HashMap<>(xml.systemProperties());

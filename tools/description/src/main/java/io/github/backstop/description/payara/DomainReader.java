@@ -1,10 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.description.payara;
 
-import io.github.backstop.description.payara.Resource.Type;
 import io.github.backstop.description.payara.Settings.Service;
 import io.github.backstop.description.server.ServerObject;
-import io.github.backstop.description.server.ServerObject.Id;
 import io.github.backstop.description.server.ServerObject.Kind;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -25,7 +23,7 @@ final class DomainReader {
     private final DomainXml xml;
     private final List<Deployment> deployments;
     /** The file's form of each object, and then the recorded ones. */
-    private final Map<Id, List<ServerObject>> known;
+    private final Map<ServerObject.Id, List<ServerObject>> known;
     private final Map<String, String> variablesByAlias = new HashMap<>();
 
     DomainReader(Domain domain, List<ServerObject> known) throws IOException {
@@ -40,7 +38,7 @@ final class DomainReader {
     }
 
     List<ServerObject> objects() throws IOException {
-        Map<Id, ServerObject> found = new LinkedHashMap<>();
+        Map<ServerObject.Id, ServerObject> found = new LinkedHashMap<>();
         for (List<ServerObject> forms : known.values()) {
             find(forms).ifPresent(object -> found.put(object.id(), object));
         }
@@ -58,12 +56,12 @@ final class DomainReader {
 
     private List<ServerObject> ofTheAdapter() {
         List<ServerObject> objects = new ArrayList<>();
-        for (Resource resource : xml.resources(Type.CONNECTOR_RESOURCE)) {
+        for (Resource resource : xml.resources(ResourceType.CONNECTOR_RESOURCE)) {
             xml.connectorPool(resource.name())
                     .filter(pool -> pool.attribute(Attribute.POOL_ADAPTER).equals(ObjectResources.ADAPTER))
                     .ifPresent(pool -> objects.add(ObjectResources.factory(resource.name(), pool)));
         }
-        xml.resources(Type.ADMIN_OBJECT).stream()
+        xml.resources(ResourceType.ADMIN_OBJECT).stream()
                 .filter(object -> object.attribute(Attribute.OBJECT_ADAPTER).equals(ObjectResources.ADAPTER))
                 .map(ObjectResources::administered).forEach(objects::add);
         return objects;
@@ -90,7 +88,7 @@ final class DomainReader {
             return Optional.empty();
         }
         List<Path> files = DomainFiles.currentArchive(adapter.get()).stream().toList();
-        return Optional.of(ServerObject.of(Kind.ADAPTER, object.name(), xml.resource(Type.ADAPTER_CONFIG,
+        return Optional.of(ServerObject.of(Kind.ADAPTER, object.name(), xml.resource(ResourceType.ADAPTER_CONFIG,
                 ObjectResources.ADAPTER).map(Resource::properties).orElse(Map.of())).withFiles(files));
     }
 
@@ -115,7 +113,7 @@ final class DomainReader {
         if (property.isPresent()) {
             return valueOf(property.get()).map(value -> Settings.systemProperty(property.get(), value));
         }
-        return Settings.jndiStringName(setting).flatMap(name -> xml.resource(Type.CUSTOM_RESOURCE, name))
+        return Settings.jndiStringName(setting).flatMap(name -> xml.resource(ResourceType.CUSTOM_RESOURCE, name))
                 .map(string -> Settings.jndiString(string.name(), string.properties().getOrDefault("value", "")));
     }
 

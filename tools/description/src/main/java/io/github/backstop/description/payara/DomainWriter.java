@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.description.payara;
 
-import io.github.backstop.description.payara.Resource.Type;
 import io.github.backstop.description.payara.Settings.Service;
 import io.github.backstop.description.server.PrivateFiles;
 import io.github.backstop.description.server.RefusedException;
@@ -38,7 +37,7 @@ record DomainWriter(Domain domain, DomainPlan plan) {
             Resource wanted = withoutClearText(resource, stored.map(Resource::properties).orElse(Map.of()), object);
             if (stored.isPresent()) {
                 change(wanted.assignments(stored.get()));
-            } else if (wanted.type() != Type.ADAPTER_CONFIG || !wanted.properties().isEmpty()) {
+            } else if (wanted.type() != ResourceType.ADAPTER_CONFIG || !wanted.properties().isEmpty()) {
                 domain.asadmin().call(wanted.creation());
             }
         }

@@ -2,7 +2,6 @@
 package io.github.backstop.description.payara;
 
 import io.github.backstop.description.application.XmlDocuments;
-import io.github.backstop.description.payara.Resource.Type;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -20,7 +19,7 @@ final class DomainXml {
     private final Element root;
     private final Element server;
     private final Element config;
-    private final Map<Type, Map<String, Resource>> resources = new EnumMap<>(Type.class);
+    private final Map<ResourceType, Map<String, Resource>> resources = new EnumMap<>(ResourceType.class);
 
     DomainXml(Path file) throws IOException {
         try (InputStream in = Files.newInputStream(file)) {
@@ -30,7 +29,7 @@ final class DomainXml {
                 .orElseThrow(() -> new IOException(file + " has no server"));
         config = named(below(root, "configs", "config"), server.getAttribute("config-ref"))
                 .orElseThrow(() -> new IOException(file + " has no configuration for its server"));
-        for (Type type : Type.values()) {
+        for (ResourceType type : ResourceType.values()) {
             Map<String, Resource> byName = new LinkedHashMap<>();
             below(root, "resources", type.element).map(element -> resource(type, element))
                     .forEach(resource -> byName.put(resource.name(), resource));
@@ -38,7 +37,7 @@ final class DomainXml {
         }
     }
 
-    private static Resource resource(Type type, Element element) {
+    private static Resource resource(ResourceType type, Element element) {
         Map<Attribute, String> attributes = new EnumMap<>(Attribute.class);
         for (Attribute attribute : Attribute.values()) {
             if (element.hasAttribute(attribute.xmlName)) {
@@ -48,30 +47,31 @@ final class DomainXml {
         return new Resource(type, element.getAttribute(type.key), attributes, values(element, "property"));
     }
 
-    List<Resource> resources(Type type) {
+    List<Resource> resources(ResourceType type) {
         return List.copyOf(resources.get(type).values());
     }
 
-    Optional<Resource> resource(Type type, String name) {
+    Optional<Resource> resource(ResourceType type, String name) {
         return Optional.ofNullable(resources.get(type).get(name));
     }
 
     Optional<Resource> connectorPool(String jndiName) {
-        return resource(Type.CONNECTOR_RESOURCE, jndiName)
-                .flatMap(resource -> resource(Type.CONNECTOR_POOL, resource.attribute(Attribute.CONNECTOR_POOL)));
+        return resource(ResourceType.CONNECTOR_RESOURCE, jndiName).flatMap(resource ->
+                resource(ResourceType.CONNECTOR_POOL, resource.attribute(Attribute.CONNECTOR_POOL)));
     }
 
     Optional<Resource> jdbcPool(String jndiName) {
-        return resource(Type.JDBC_RESOURCE, jndiName)
-                .flatMap(resource -> resource(Type.JDBC_POOL, resource.attribute(Attribute.JDBC_POOL)));
+        return resource(ResourceType.JDBC_RESOURCE, jndiName)
+                .flatMap(resource -> resource(ResourceType.JDBC_POOL, resource.attribute(Attribute.JDBC_POOL)));
     }
 
     /** Returns the JNDI names that lead to a pool; none for another resource. */
     List<String> namesOf(Resource pool) {
-        if (pool.type() != Type.CONNECTOR_POOL && pool.type() != Type.JDBC_POOL) {
+        if (pool.type() != ResourceType.CONNECTOR_POOL && pool.type() != ResourceType.JDBC_POOL) {
             return List.of();
         }
-        return resources(pool.type() == Type.JDBC_POOL ? Type.JDBC_RESOURCE : Type.CONNECTOR_RESOURCE).stream()
+        boolean jdbc = pool.type() == ResourceType.JDBC_POOL;
+        return resources(jdbc ? ResourceType.JDBC_RESOURCE : ResourceType.CONNECTOR_RESOURCE).stream()
                 .filter(resource -> resource.attribute(Attribute.JDBC_POOL).equals(pool.name())).map(Resource::name)
                 .toList();
     }

@@ -4,7 +4,6 @@ package io.github.backstop.description.payara;
 import static io.github.backstop.description.server.ServerObject.POOL_NAME;
 
 import io.github.backstop.description.model.DefaultNames;
-import io.github.backstop.description.payara.Resource.Type;
 import io.github.backstop.description.server.ServerObject;
 import io.github.backstop.description.server.ServerObject.Kind;
 import io.github.backstop.description.write.Packed;
@@ -46,7 +45,7 @@ final class ObjectResources {
         String name = object.name();
         return switch (object.kind()) {
             case SETTING -> Settings.jndiString(object).stream().toList();
-            case ADAPTER -> List.of(new Resource(Type.ADAPTER_CONFIG, ADAPTER, Map.of(), properties));
+            case ADAPTER -> List.of(new Resource(ResourceType.ADAPTER_CONFIG, ADAPTER, Map.of(), properties));
             case FACTORY -> factory(name, poolName(name, properties, stored), properties);
             case DATA_SOURCE -> dataSource(name, poolName(name, properties, stored), properties);
             case DESTINATION -> List.of(destination(name, properties));
@@ -70,8 +69,9 @@ final class ObjectResources {
         if (attributes.getOrDefault(Attribute.MAXIMUM_SIZE, "").matches("[0-7]")) {
             attributes.put(Attribute.STEADY_SIZE, "0"); // the server's own default would be more
         }
-        return List.of(new Resource(Type.CONNECTOR_POOL, pool, attributes, properties),
-                new Resource(Type.CONNECTOR_RESOURCE, jndiName, Map.of(Attribute.CONNECTOR_POOL, pool), Map.of()));
+        return List.of(new Resource(ResourceType.CONNECTOR_POOL, pool, attributes, properties),
+                new Resource(ResourceType.CONNECTOR_RESOURCE, jndiName, Map.of(Attribute.CONNECTOR_POOL, pool),
+                        Map.of()));
     }
 
     static ServerObject factory(String jndiName, Resource pool) {
@@ -95,8 +95,8 @@ final class ObjectResources {
             attributes.put(Attribute.VALIDATION_TABLE, properties.remove(VALIDATION_TABLE));
         }
         move(properties, ISOLATION, attributes, Attribute.ISOLATION);
-        return List.of(new Resource(Type.JDBC_POOL, pool, attributes, properties),
-                new Resource(Type.JDBC_RESOURCE, jndiName, Map.of(Attribute.JDBC_POOL, pool), Map.of()));
+        return List.of(new Resource(ResourceType.JDBC_POOL, pool, attributes, properties),
+                new Resource(ResourceType.JDBC_RESOURCE, jndiName, Map.of(Attribute.JDBC_POOL, pool), Map.of()));
     }
 
     static ServerObject dataSource(String jndiName, Resource pool) {
@@ -115,7 +115,7 @@ final class ObjectResources {
         attributes.put(Attribute.OBJECT_ADAPTER, ADAPTER);
         attributes.put(Attribute.RESOURCE_TYPE, JMS + properties.remove(TYPE));
         move(properties, CLASS, attributes, Attribute.OBJECT_CLASS);
-        return new Resource(Type.ADMIN_OBJECT, jndiName, attributes,
+        return new Resource(ResourceType.ADMIN_OBJECT, jndiName, attributes,
                 attributes.containsKey(Attribute.OBJECT_CLASS) ? Packed.OPTIONS.pack(properties) : properties);
     }
 
@@ -123,7 +123,7 @@ final class ObjectResources {
         Map<Attribute, String> attributes = new LinkedHashMap<>();
         attributes.put(Attribute.OBJECT_ADAPTER, ADAPTER);
         attributes.put(Attribute.RESOURCE_TYPE, type);
-        return new Resource(Type.ADMIN_OBJECT, jndiName, attributes,
+        return new Resource(ResourceType.ADMIN_OBJECT, jndiName, attributes,
                 type.equals(PORT_FORM) ? Packed.OTHER_PROPERTIES.pack(properties) : properties);
     }
 

@@ -14,32 +14,10 @@ import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 
 /** An element below {@code resources} in domain.xml, and the commands that create, change and delete it. */
-record Resource(Type type, String name, Map<Attribute, String> attributes, Map<String, String> properties) {
+record Resource(ResourceType type, String name, Map<Attribute, String> attributes, Map<String, String> properties) {
 
     /** A server's own value for one of these goes when the file no longer has one. */
     private static final List<Attribute> OPTIONAL = List.of(MAXIMUM_SIZE, Attribute.ISOLATION, Attribute.OBJECT_CLASS);
-
-    enum Type {
-        ADAPTER_CONFIG("resource-adapter-config", "resource-adapter-name"),
-        CONNECTOR_POOL("connector-connection-pool", "name"),
-        CONNECTOR_RESOURCE("connector-resource", "jndi-name"),
-        ADMIN_OBJECT("admin-object-resource", "jndi-name"),
-        JDBC_POOL("jdbc-connection-pool", "name"),
-        JDBC_RESOURCE("jdbc-resource", "jndi-name"),
-        CUSTOM_RESOURCE("custom-resource", "jndi-name");
-
-        final String element;
-        final String key;
-
-        Type(String element, String key) {
-            this.element = element;
-            this.key = key;
-        }
-
-        private String command(String verb) {
-            return verb + "-" + (this == ADMIN_OBJECT ? "admin-object" : element);
-        }
-    }
 
     String attribute(Attribute attribute) {
         return attributes.getOrDefault(attribute, attribute.defaultValue);

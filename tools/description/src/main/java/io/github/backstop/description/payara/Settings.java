@@ -108,7 +108,7 @@ final class Settings {
         Map<Attribute, String> attributes = new LinkedHashMap<>();
         attributes.put(Attribute.RESOURCE_TYPE, "java.lang.String");
         attributes.put(Attribute.FACTORY_CLASS, STRING_FACTORY);
-        return jndiStringName(setting).map(name -> new Resource(Resource.Type.CUSTOM_RESOURCE, name, attributes,
+        return jndiStringName(setting).map(name -> new Resource(ResourceType.CUSTOM_RESOURCE, name, attributes,
                 value(setting).isEmpty() ? Map.of() : Map.of("value", value(setting))));
     }
 
