@@ -134,7 +134,7 @@ public class PortControlResource {
     /** The port is a parameter, because a new word behind its name would hide a port whose name ends in it. */
     @POST
     @Path("apply-settings")
-    @Operation(summary = "Put a port's saved settings in force, on one server at a time. At the first server that "
+    @Operation(summary = "Make a port's saved settings active, on one server at a time. At the first server that "
             + "cannot, it goes no further and the status is 409.")
     public Message applySettings(@Parameter(required = true) @QueryParam("port") @Accepts(ValueRule.TEXT) String port,
             @Parameter(description = "A name or id from fleet/servers. Default: all servers.") @QueryParam("server")

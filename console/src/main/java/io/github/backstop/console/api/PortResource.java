@@ -103,7 +103,7 @@ public class PortResource {
 
     @GET
     @Path(ConsoleApi.PORT)
-    @Operation(summary = "Get a port, what it does with a failing message, and its settings in force and saved.")
+    @Operation(summary = "Get a port, what it does with a failing message, and its active and saved settings.")
     @APIResponse(responseCode = "200", description = "OK",
             content = @Content(schema = @Schema(
                     allOf = {Port.class, PortConfiguration.class, PortWaiting.class, PortSettings.class})))

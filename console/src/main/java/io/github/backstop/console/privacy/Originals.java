@@ -16,7 +16,7 @@ public final class Originals {
     /** Throws SecurityException if the privacy rules forbid it. */
     public static void require(String action) {
         if (!areAllowed()) {
-            throw new MaskedException("Masking rules are in force, so nobody may " + action + ". To let operators "
+            throw new MaskedException("Masking rules are active, so nobody may " + action + ". To let operators "
                     + "do so, add the line 'allow originals' to the file that " + Privacy.PROPERTY + " names.");
         }
     }

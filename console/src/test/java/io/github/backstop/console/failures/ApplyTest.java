@@ -46,8 +46,8 @@ class ApplyTest extends WatchedOrders {
         object.setOtherProperties("recoveryInterval=5");
 
         assertThat(console.page(PORT))
-                .contains("saved: <b><bdi>5 seconds</bdi></b>, in force: <bdi>60 seconds", BUTTON);
-        assertThat(console.page(PORT, Http.VIEWER)).contains("Saved, but not yet in force").doesNotContain(BUTTON);
+                .contains("saved: <b><bdi>5 seconds</bdi></b>, active: <bdi>60 seconds", BUTTON);
+        assertThat(console.page(PORT, Http.VIEWER)).contains("Saved, but not yet active").doesNotContain(BUTTON);
         assertThat(console.text("/check")).contains("NOTE SETTINGS_PENDING", "recoveryInterval=5 in place of 60");
         assertThat(command("show", PORT)).containsPattern("recoveryInterval +5 +60 +seconds");
 

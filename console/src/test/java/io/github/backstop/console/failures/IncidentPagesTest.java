@@ -69,7 +69,7 @@ class IncidentPagesTest extends WatchedOrders {
         start("", Condition.STOPPED);
         object.setMaximumRetries("5");
 
-        assertThat(console.page(PORT)).contains("Saved, but not yet in force").doesNotContain("\"apply\"");
+        assertThat(console.page(PORT)).contains("Saved, but not yet active").doesNotContain("\"apply\"");
     }
 
     @Test

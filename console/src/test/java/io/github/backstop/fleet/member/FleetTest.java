@@ -80,7 +80,7 @@ class FleetTest {
                 new SavedSettings(List.of(new SavedSettings.SavedValue("retryFor", "7200", "900", "seconds")), "", ""));
 
         await().untilAsserted(() -> assertThat(one.page("lp/orders"))
-                .contains("Saved, but not yet in force on two", "7200 seconds", "data-action=\"apply\""));
+                .contains("Saved, but not yet active on two", "7200 seconds", "data-action=\"apply\""));
     }
 
     @Test

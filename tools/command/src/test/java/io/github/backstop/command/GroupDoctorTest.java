@@ -42,7 +42,7 @@ class GroupDoctorTest {
                     "--address=127.0.0.1(" + first.port() + "),127.0.0.1(" + second.port() + ")");
 
             assertThat(run.out()).containsSubsequence("WARNING address 127.0.0.1(" + second.port() + ")", "2035",
-                    "check the password").doesNotContain("standby");
+                    "Check the password").doesNotContain("standby");
         }
     }
 

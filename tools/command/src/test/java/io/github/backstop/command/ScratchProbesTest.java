@@ -268,7 +268,7 @@ class ScratchProbesTest {
             CommandRun run = doctor(relay, "--property=addressTimeout=5 --property=shareConvAllowed=false "
                     + "--probe=qmid," + probe);
 
-            assertThat(run.out()).contains("not tried: ", "(probe " + probe + "); the connection failed",
+            assertThat(run.out()).contains("not tried: ", "(probe " + probe + "). The connection failed",
                     "UNTRIED Two-phase", "UNTRIED Ports with IBM's").doesNotContain("NOT_SUPPORTED", "FAIL ");
             assertThat(run.exitCode()).isOne();
         } finally {

@@ -46,7 +46,7 @@ public record Port(
         @Schema(description = "Empty if there is none.") String lastMovedMessageId,
         @Schema(description = "Where it went, and why.") String lastMove,
         @Schema(description = "With whom it stops, and if they are reached; empty: alone.") String cluster,
-        @Schema(description = "The port's own settings in force, by name.") Map<String, String> settings,
+        @Schema(description = "The port's own active settings, by name.") Map<String, String> settings,
         @Schema(description = "Messages on its input queue; null if unknown.", nullable = true) Long inputDepth,
         @Schema(description = "Messages on its backout queue, whoever put them; null if unknown.", nullable = true)
         Long backoutDepth,

@@ -11,7 +11,8 @@ public final class FailuresMessage {
             "console: the index of failed messages cannot use a temporary file and is kept in memory: %s. Make "
                     + "java.io.tmpdir writable");
     private static final LogMessage UNEXPECTED = LogMessage.ofConsole("BSTP0773W",
-            "console: %s failed unexpectedly: %s");
+            "console: %s failed unexpectedly: %s. Check its status, and try again. If this repeats, report a bug with "
+                    + "this entry");
 
     private FailuresMessage() {
     }

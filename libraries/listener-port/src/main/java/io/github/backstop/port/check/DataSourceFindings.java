@@ -13,8 +13,8 @@ import java.util.Optional;
 /** Judges whether a server's data sources commit a row together with its message. */
 final class DataSourceFindings {
     /** Said of every such pool, because the driver of one without XA is not known on all servers. */
-    private static final String LOST_ROWS = "; on PostgreSQL without XA, a bean that catches an SQL error loses the "
-            + "rows of its whole transaction or batch, while the messages commit; only "
+    private static final String LOST_ROWS = ". On PostgreSQL without XA, a bean that catches an SQL error loses the "
+            + "rows of its whole transaction or batch, while the messages commit. Only "
             + JdbcPool.BACKSTOP_POSTGRESQL + " prevents that";
 
     private DataSourceFindings() { }
@@ -40,7 +40,7 @@ final class DataSourceFindings {
         String defined = server == Product.PAYARA ? "" : "data sources that an application defines, ";
         found.add(Finding.unchecked("databases", defined + "the pools' connection "
                 + "validation, the socket timeouts of drivers other than PostgreSQL's, and each database's own "
-                + "settings", "validate pooled connections, and give them a socket timeout; on PostgreSQL, set "
+                + "settings", "validate pooled connections, and give them a socket timeout. On PostgreSQL, set "
                 + "max_prepared_transactions above the pools' sizes"));
         return found;
     }
@@ -99,7 +99,7 @@ final class DataSourceFindings {
     private static Finding needsWrapper(String subject, String reason) {
         return Rule.PLAIN_XA_DATA_SOURCE.of(subject, reason + ", so an interrupted commit can lose a row "
                 + "whose message is consumed", "name " + JdbcPool.WRAPPER + " instead, with a uniqueName and the "
-                + "driver's class as xaDataSourceClass; see libraries/jdbc/README.md");
+                + "driver's class as xaDataSourceClass. See libraries/jdbc/README.md");
     }
 
     /** Only a note, because no server tells which data sources a bean uses. */

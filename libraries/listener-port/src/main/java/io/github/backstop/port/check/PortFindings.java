@@ -105,7 +105,7 @@ public final class PortFindings {
             return Optional.of(Rule.SAVED_SETTINGS_INVALID.of(subject, "it cannot start with its saved settings: "
                     + saved.problem(), "correct that before the port or its server restarts"));
         } else if (!saved.restart().isEmpty()) {
-            return Optional.of(Rule.SETTINGS_PENDING.of(subject, saved.restart() + " is saved, but not in force",
+            return Optional.of(Rule.SETTINGS_PENDING.of(subject, saved.restart() + " is saved, but not active",
                     "restart the application"));
         }
         return saved.changes().isEmpty() ? Optional.empty() : Optional.of(Rule.SETTINGS_PENDING.of(subject,

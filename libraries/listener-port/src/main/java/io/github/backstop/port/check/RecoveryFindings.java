@@ -70,7 +70,7 @@ public final class RecoveryFindings {
                     + "after a minute").because(cause));
             case "LOGIN_REFUSED" -> Optional.of(Rule.DATABASE_LOGIN_REFUSED.of(subject, "deliveries and recovery "
                     + "may get no new connection, because its last login failed", "correct the data source or the "
-                    + "database's account; then let the pool open a connection, as a ping does, and check again")
+                    + "database's account. Then let the pool open a connection, as a ping does, and check again")
                     .because(reason));
             case "DOWN" -> {
                 down.add(pool.database().name());

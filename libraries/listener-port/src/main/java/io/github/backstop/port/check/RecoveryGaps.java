@@ -62,10 +62,10 @@ public final class RecoveryGaps {
 
     /** Payara unloads such an adapter with its EAR, and nothing is left to hold the recovery. */
     public static Finding adapterInEar(String subject, String adapter) {
-        return Rule.ADAPTER_IN_EAR.of(subject, "its adapter " + adapter + " is inside an EAR; if that fails to start "
+        return Rule.ADAPTER_IN_EAR.of(subject, "its adapter " + adapter + " is inside an EAR. If that fails to start "
                 + "after a crash, Payara recovers without the adapter, and committed work can be repeated",
-                "deploy backstop.rar on its own, and rebind the beans and pools to it, while no branch is in doubt; "
-                + "see docs/reference/archives.md");
+                "deploy backstop.rar on its own, and rebind the beans and pools to it, while no branch is in doubt. "
+                + "See docs/reference/archives.md");
     }
 
     /** Payara looks for a queue manager's branches only through connection pools. */
@@ -77,7 +77,7 @@ public final class RecoveryGaps {
         }
         ServerCommands commands = new ServerCommands(setup);
         String gap = pools.isEmpty() ? "no XA connection pool leads to it"
-                : "the domain's resource " + pools.get(0).resource() + " is not in force on this server";
+                : "the domain's resource " + pools.get(0).resource() + " is not active on this server";
         return Optional.of(Rule.NO_RECOVERY_POOL.of(("queue manager " + needed.queueManager()).strip(),
                 gap + ", so after a crash Payara forgets its decisions and leaves messages locked",
                 pools.isEmpty() ? commands.createRecoveryPool(needed) : commands.putInForce(pools.get(0))));

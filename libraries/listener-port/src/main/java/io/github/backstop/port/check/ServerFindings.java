@@ -40,7 +40,7 @@ public final class ServerFindings {
         }
         RecoveryGaps.defaultNodeId(setup, System.getProperties()).ifPresent(found::add);
         if (setup.reloadRequired()) {
-            found.add(Rule.RELOAD_REQUIRED.of(SERVER, "it has saved changes that are not in force, so its recovery "
+            found.add(Rule.RELOAD_REQUIRED.of(SERVER, "it has saved changes that are not active, so its recovery "
                     + "and data sources may not be as they were checked", commands.restart()));
         }
         setup.unrecovered().forEach(factory -> found.add(RecoveryGaps.recoveryLogin(setup, factory)));
@@ -125,7 +125,7 @@ public final class ServerFindings {
             return Optional.empty();
         }
         return Optional.of(Rule.STATE_DIRECTORY_FULL.of(subject, "its file system has less than " + LEAST_FREE_MIB
-                + " MiB free; without room, the outcome of an interrupted commit is not saved, and commits fail if the "
+                + " MiB free. Without room, the outcome of an interrupted commit is not saved, and commits fail if the "
                 + "server's transaction log is there too",
                 "make room on that file system, but delete nothing from the state directory or the transaction log"));
     }

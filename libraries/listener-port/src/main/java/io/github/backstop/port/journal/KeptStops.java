@@ -15,9 +15,11 @@ import java.util.Properties;
 /** The fleet-wide stops that this server saw last. They hold while the shared database cannot be read. */
 public final class KeptStops {
     private static final LogMessage NOT_KEPT = LogMessage.ofConsole("BSTP2616W",
-            "fleet-wide stops cannot be saved in %s, so they may not hold after a restart without the database: %s");
+            "fleet-wide stops cannot be saved in %s, so they may not hold after a restart without the database: %s. "
+                    + "Make that directory writable");
     private static final LogMessage UNREADABLE = LogMessage.ofConsole("BSTP2617W",
-            "port %s: stays stopped until the database answers, because %s cannot be read: %s");
+            "port %s: stays stopped until the database answers, because %s cannot be read: %s. Restore the database, "
+                    + "or start the port");
     private static final TextFormat FORMAT =
             new TextFormat("a list of stopped ports", 4L * TextFormat.MIB, TextFormat.MIB, "#!", false);
 

@@ -66,7 +66,7 @@ class DataSourceFindingsTest {
     void aPoolWithoutXaCanLoseRowsOnPostgresql(Product server, String className, Enlistment enlistment) {
         Finding first = DataSourceFindings.of(server, List.of(pool("shop", className, enlistment, true))).get(0);
 
-        assertThat(first.text()).contains("on PostgreSQL without XA", "loses the rows", "only " + BACKSTOP);
+        assertThat(first.text()).contains("On PostgreSQL without XA", "loses the rows", "Only " + BACKSTOP);
     }
 
     @ParameterizedTest

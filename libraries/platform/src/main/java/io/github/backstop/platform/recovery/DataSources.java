@@ -20,7 +20,9 @@ import javax.management.ObjectName;
 /** The ports' end of each {@link DataSourceChannel} in this JVM. It never throws. */
 public final class DataSources {
     private static final LogMessage NO_ANSWER = new LogMessage(System.getLogger("io.github.backstop.port"), "BSTP6302W",
-            "the data sources could not be asked about a failed transaction: %s");
+            "the data sources could not be asked about a failed transaction: %s. Ports can miss an outage that a bean "
+                    + "catches. If a class is missing, install the data source's jar as a library of the server, and "
+                    + "restart");
 
     /** What a data source has seen fail. */
     public record Note(DatabaseFault fault, Throwable failure) { }

@@ -178,7 +178,7 @@ class AdminConsoleIT {
 
         setInThePage("maximumRetries", "4");
         browser.visit(installation.url(PORT_PAGE));
-        browser.awaitText("#saved", "maximumRetries saved: 4, in force: 3");
+        browser.awaitText("#saved", "maximumRetries saved: 4, active: 3");
         browser.photographForms("port-pending");
         AtomicBoolean applied = new AtomicBoolean();
         FutureTask<List<String>> traffic = new FutureTask<>(() -> sendUntil(applied));
@@ -207,7 +207,7 @@ class AdminConsoleIT {
         setInThePage("retryFor", "2");
         send("poison");
         installation.logIn(Installation.OPERATOR, PORT_PAGE);
-        browser.awaitText("#saved", "retryFor saved: 2 seconds, in force: 900 seconds");
+        browser.awaitText("#saved", "retryFor saved: 2 seconds, active: 900 seconds");
         browser.awaitText("#retrying", "1 message waits for a retry", "Retry now", "Move", "Skip", "Delete");
         await("the message to outlast the saved time").until(() -> backoutCounts().stream().anyMatch(n -> n > 2));
         browser.awaitCount("[data-action=delete]", 1);

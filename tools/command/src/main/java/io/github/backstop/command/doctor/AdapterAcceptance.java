@@ -61,7 +61,7 @@ final class AdapterAcceptance {
     private Optional<Finding> obstacle() throws MQException {
         List<String> unknown = queues.properties().keySet().stream().filter(NOT_IBMS::contains).sorted().toList();
         if (!unknown.isEmpty()) {
-            return Optional.of(Finding.error(SUBJECT, "it has no property " + String.join(", ", unknown) + "; use "
+            return Optional.of(Finding.error(SUBJECT, "it has no property " + String.join(", ", unknown) + ". Use "
                     + "--password-file for a password, and javax.net.ssl properties in BACKSTOP_OPTS for stores"));
         }
         try (Scratch scratch = queues.reconnect()) {

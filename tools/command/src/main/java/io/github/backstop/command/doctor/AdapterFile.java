@@ -47,7 +47,7 @@ final class AdapterFile implements AutoCloseable {
         if (!file.has(IbmRoute.ADAPTER_CLASS)) {
             String found = file.has(JAVAX_CLASS) ? "it is IBM's adapter for javax.jms" : "it is not IBM's adapter";
             file.close();
-            throw new IOException(found + "; name wmq.jakarta.jmsra.rar, which has " + IbmRoute.ADAPTER_CLASS);
+            throw new IOException(found + ". Name wmq.jakarta.jmsra.rar, which has " + IbmRoute.ADAPTER_CLASS);
         }
         return file;
     }

@@ -120,7 +120,7 @@ final class AuthorityChecks {
         used.retainAll(READING);
         Set<Authority> missing = deadLetters.missing(used);
         return missing.isEmpty() ? "" : ". It lacks " + Authority.list(missing) + ", which reach every application's "
-                + "dead letters; add them only if this user's operators may list and redrive those";
+                + "dead letters. Add them only if this user's operators may list and redrive those";
     }
 
     /** Returns the grant of all that the checked features need on this object. */

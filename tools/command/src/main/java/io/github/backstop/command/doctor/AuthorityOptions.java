@@ -101,7 +101,7 @@ final class AuthorityOptions {
 
     private static Feature feature(String name) {
         return Arrays.stream(Feature.values()).filter(feature -> feature.id().equals(name)).findFirst().orElseThrow(
-                () -> new IllegalArgumentException("unknown feature " + name + "; choose from "
+                () -> new IllegalArgumentException("unknown feature " + name + ". Choose from "
                         + String.join(", ", new FeatureNames())));
     }
 }

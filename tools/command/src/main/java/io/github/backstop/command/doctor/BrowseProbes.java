@@ -37,7 +37,7 @@ final class BrowseProbes {
             ProbeFailure.unless(!one.token(UNMARKED | CMQC.MQGMO_MARK_BROWSE_CO_OP, "").isEmpty(),
                     "a new message could not be marked");
             ProbeFailure.unless(other.token(UNMARKED, "").isEmpty(),
-                    "another browser still saw the marked message; is MARKINT very short?");
+                    "another browser still saw the marked message. Is MARKINT very short?");
             scratch.messages().backOut(scratch.input());
             ProbeFailure.unless(!other.token(UNMARKED, "").isEmpty(), "the message was still marked after a backout");
             one.token(UNMARKED | CMQC.MQGMO_MARK_BROWSE_HANDLE, "");

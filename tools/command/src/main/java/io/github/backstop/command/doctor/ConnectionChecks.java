@@ -58,8 +58,8 @@ final class ConnectionChecks {
 
     private static String advice(Exception failure) {
         return mqFailure(failure).filter(cause -> cause.getReason() == CMQC.MQRC_NOT_AUTHORIZED).isPresent()
-                ? "; check the password, the channel rules and the user's authority to connect there"
-                : "; unless it is a standby instance, repair or remove it";
+                ? ". Check the password, the channel rules and the user's authority to connect there"
+                : ". Unless it is a standby instance, repair or remove it";
     }
 
     /** Returns the exception with the reason code, which a JMS exception links. */
@@ -72,7 +72,7 @@ final class ConnectionChecks {
         String text = address + ": " + Reasons.explain(failure);
         List<String> commands = switch (failure.getReason()) {
             case CMQC.MQRC_NOT_AUTHORIZED -> {
-                text += "; check the password and the channel rules before you grant authority";
+                text += ". Check the password and the channel rules before you grant authority";
                 yield List.of("DISPLAY CHLAUTH(" + Mqsc.quote(mqsc.channel()) + ") MATCH(ALL)", mqsc.grantConnect());
             }
             case CMQC.MQRC_UNKNOWN_CHANNEL_NAME -> List.of(mqsc.onChannel("DEFINE", "CHLTYPE(SVRCONN)"));

@@ -96,7 +96,7 @@ public final class DoctorCommand implements Callable<Integer> {
         List<Verdict> verdicts = acceptance.results().isEmpty() ? List.of() : Verdict.of(acceptance.results());
         if (scratch.report().isPresent() && verdicts.isEmpty()) {
             report(Finding.warning("report", scratch.report().get() + " was not written, because no probe has a "
-                    + "result; fix the errors above and repeat the command"));
+                    + "result. Fix the errors above and repeat the command"));
         } else if (scratch.report().isPresent()) {
             support.write(scratch.report().get(), acceptance.results());
         }

@@ -87,7 +87,7 @@ record PortChecks(MQQueueManager manager, Map<String, String> given, AuthorityCh
         String target = new PutBackCheck(source, situation.settings(), manager).run(
                 new RequeueRule(queue.threshold(), queue.backoutQueue()), learnt::add,
                 why -> found.add(Finding.warning(subject, "a good message that reaches BOTHRESH in an outage cannot be "
-                        + "fetched back from the backout queue: " + why + "; use a local one, with GET and BROWSE")))
+                        + "fetched back from the backout queue: " + why + ". Use a local one, with GET and BROWSE")))
                 .target();
         SettingsDecision port = SettingsDecision.of(situation.settings(), situation.decision().facts().with(learnt));
         if (port.refusal().isPresent() || port.revises(situation.settings())) {

@@ -127,7 +127,7 @@ enum Probe {
 
     /** Advice to avoid a feature would be wrong if the check only lacked a connection. */
     static String advise(String why, String avoidance) {
-        return NO_CONNECTION.matcher(why).find() ? Finding.NOT_TRIED + why + "; the connection failed, so try again"
+        return NO_CONNECTION.matcher(why).find() ? Finding.NOT_TRIED + why + ". The connection failed, so try again"
                 : why + "; " + avoidance;
     }
 

@@ -3,7 +3,7 @@ package io.github.backstop.command.doctor;
 
 /** A feature that gets a verdict, and what avoids it on a queue manager where its probes fail. */
 enum ProbedFeature {
-    IDENTITY("Finding the same queue manager again", "no setting avoids this; do not go live"),
+    IDENTITY("Finding the same queue manager again", "no setting avoids this. Do not go live"),
     IBM_CONSUMER("Ports with IBM's consumer (the default)", "set nonASFTimeout=5000, or engine=BACKSTOP"),
     BACKSTOP_CONSUMER("Ports with Backstop's consumer", "set engine=IBM"),
     NON_ASF_CONSUMER("Ports with the non-ASF consumer", "set nonASFTimeout=0"),
@@ -14,7 +14,7 @@ enum ProbedFeature {
     TWO_PHASE_COMMIT("Two-phase commit and recovery", "set the bean's transaction attribute to NOT_SUPPORTED, and make "
             + "it tolerate a repeated message"),
     CUT_CONNECTION("Cut connections", "set the bean's transaction attribute to NOT_SUPPORTED if only cut-after-end "
-            + "fails; otherwise lower the channel's HBINT"),
+            + "fails. Otherwise lower the channel's HBINT"),
     TOPICS("Ports on topics", "define a subscription whose DEST is a queue, and set the port's destination to it"),
     DEAD_LETTERS("Moves to the dead-letter queue", "set BOQNAME on every input queue, and give that queue room"),
     FAILOVER("Failover of the queue manager", "set the bean's transaction attribute to NOT_SUPPORTED, or list only "

@@ -48,7 +48,7 @@ final class QueueChecks {
                 longestInput = Math.max(longestInput, queue.maxLength());
                 if (!queue.shared()) {
                     report.accept(Finding.warning(subject, "it admits one consumer at a time, so a port on a further "
-                            + "server stands by; unless you want that for the order, share it",
+                            + "server stands by. Unless you want that for the order, share it",
                             queue.alter("SHARE DEFSOPT(SHARED)")));
                 }
                 QueueFill fill = new QueueFill(queue.depth(), queue.maxDepth());
@@ -66,7 +66,7 @@ final class QueueChecks {
         int needed = Math.min(longestInput + DEAD_LETTER_HEADER_LENGTH, LARGEST_MAXMSGL);
         if (manager.getMaximumMessageLength() < needed) {
             report.accept(Finding.warning("message size", "this connection takes " + manager.getMaximumMessageLength()
-                    + " bytes; the longest input message needs " + needed + " as a dead letter",
+                    + " bytes. The longest input message needs " + needed + " as a dead letter",
                     "ALTER QMGR MAXMSGL(" + needed + ")",
                     mqsc.onChannel("ALTER", "CHLTYPE(SVRCONN) MAXMSGL(" + needed + ")")));
         }
@@ -127,7 +127,7 @@ final class QueueChecks {
             }
             if (queue.maxLength() < needed) {
                 report.accept(Finding.warning(subject, "it takes messages of " + queue.maxLength()
-                        + " bytes; the longest input message needs " + needed, queue.alter("MAXMSGL(" + needed + ")")));
+                        + " bytes. The longest input message needs " + needed, queue.alter("MAXMSGL(" + needed + ")")));
             }
         });
         return target;
@@ -183,7 +183,7 @@ final class QueueChecks {
             return resolve(subject, queue.baseQueue(), input);
         }
         if (!queue.isLocal()) {
-            report.accept(Finding.warning(subject, name + " is on another queue manager; check its limits there"));
+            report.accept(Finding.warning(subject, name + " is on another queue manager. Check its limits there"));
             return Optional.empty();
         }
         return Optional.of(queue);

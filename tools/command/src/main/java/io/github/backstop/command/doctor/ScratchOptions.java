@@ -70,7 +70,7 @@ final class ScratchOptions {
             throw new IllegalArgumentException("--report " + report + " must be a new file in a writable directory");
         }
         if (!namesAll() && probes != null && probes().size() != Set.copyOf(probes).size()) {
-            throw new IllegalArgumentException("unknown probe in " + String.join(",", probes) + "; choose from "
+            throw new IllegalArgumentException("unknown probe in " + String.join(",", probes) + ". Choose from "
                     + String.join(", ", new ProbeNames()));
         }
         if (topic().isPresent() != probes().stream().anyMatch(probe -> probe.feature() == ProbedFeature.TOPICS)) {

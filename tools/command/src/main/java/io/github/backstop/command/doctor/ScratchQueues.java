@@ -45,7 +45,7 @@ final class ScratchQueues {
             depth = QueueAttributes.read(manager, queue.name()).depth();
         }
         return depth == 0 && queue.consumers() == 0 ? Optional.empty() : Optional.of(Finding.error(SUBJECT,
-                queue.name() + " must be an empty local queue that no application reads; no message was sent"));
+                queue.name() + " must be an empty local queue that no application reads. No message was sent"));
     }
 
     /** A backout queue that refused the message would send it on to the real dead-letter queue. */

@@ -40,7 +40,7 @@ final class ScratchTopic {
 
     /** Returns an error with all the authorities, so that one round of granting is enough. */
     Finding refusal(String subject, String why) {
-        return Finding.error(subject, why + "; grant this, where " + OBJECT + " is the name of the one with TOPICSTR("
+        return Finding.error(subject, why + ". Grant this, where " + OBJECT + " is the name of the one with TOPICSTR("
                 + Mqsc.quote(topic) + "), or else of the nearest above it",
                 grantee.grant(Resource.TOPIC, OBJECT, probe.toGrant(needed)));
     }

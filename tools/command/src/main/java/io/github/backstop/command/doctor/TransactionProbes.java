@@ -82,8 +82,8 @@ final class TransactionProbes {
         }
         return ENDED + (noticed ? "outlives its connection" : "still had its connection "
                 + scratch.timeout().toSeconds() + " s after the client was killed")
-                + ". Backstop rolls it back on a new one; "
-                + "only a server crash at that moment leaves the message locked (see docs/reference/transactions.md)";
+                + ". Backstop rolls it back on a new one. "
+                + "Only a server crash at that moment leaves the message locked (see docs/reference/transactions.md)";
     }
 
     /** Rolls the branch back until its message has returned, and tells whether the queue manager still knew it. */
