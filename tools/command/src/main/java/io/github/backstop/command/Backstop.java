@@ -52,9 +52,11 @@ public final class Backstop {
                 .add(HAS_CLIENT ? new PutCommand() : MissingClientCommand.named("put")).add(new ExplainCommand())
                 .add(HAS_CLIENT ? new DoctorCommand() : MissingClientCommand.named("doctor"))
                 .add(HAS_CLIENT ? new DlqCommand() : MissingClientCommand.named("dlq"))
-                .add(new MigrateCommand()).add(new RenderCommand())
+                .add(HAS_CLIENT ? new MigrateCommand() : MissingClientCommand.named("migrate"))
+                .add(HAS_CLIENT ? new RenderCommand() : MissingClientCommand.named("render"))
+                .add(HAS_CLIENT ? new InstallCommand() : MissingClientCommand.named("install"))
                 .add(new OverlayCommand()).add(new InstallClientCommand())
-                .add(new InstallCommand()).add(new TryMasksCommand())
+                .add(new TryMasksCommand())
                 .add(new QueueManagerCommand()).add(new CompletionCommand()).execute(out, err, arguments);
     }
 }

@@ -5,7 +5,7 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 
-/** Stands in for a command that cannot be loaded without IBM's client. */
+/** Stands in for a command that cannot run without IBM's client. */
 final class MissingClientCommand implements Callable<Integer> {
     private static final String REMEDY = "needs IBM's client: run 'backstop install-client JAR' first";
 

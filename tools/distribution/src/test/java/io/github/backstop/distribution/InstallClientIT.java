@@ -64,8 +64,10 @@ class InstallClientIT {
     void completesTheDistributionWithoutTheClient() throws Exception {
         Unpacked bare = Unpacked.of("zip.no-client", directory.resolve("bare"));
         assertThat(bare.backstop("--help").output()).contains("install-client", "qmgr", "Not available");
-        assertThat(bare.backstop("doctor", "Q", "--json")).isEqualTo(new Unpacked.Result(1, "backstop doctor needs "
-                + "IBM's client: run 'backstop install-client JAR' first" + System.lineSeparator()));
+        for (String command : List.of("doctor", "migrate", "render", "install")) {
+            assertThat(bare.backstop(command, "Q", "--json")).isEqualTo(new Unpacked.Result(1, "backstop " + command
+                    + " needs IBM's client: run 'backstop install-client JAR' first" + System.lineSeparator()));
+        }
 
         assertThat(bare.backstop("install-client", jakarta, javax).exitCode()).isZero();
 

@@ -29,7 +29,7 @@ import picocli.CommandLine.Spec;
 @Command(name = "render", mixinStandardHelpOptions = true, versionProvider = RenderCommand.Version.class,
         description = {"Validate backstop.yaml, and write each server's own files and the MQSC.",
             "Also converts the applications, and gives a verdict for each. It needs no server, queue manager or "
-                    + "secret. The exit code is 1 if the file is invalid, or an application cannot start."})
+                    + "password. The exit code is 1 if the file is invalid, or an application cannot start."})
 public final class RenderCommand implements Callable<Integer> {
     private static final int FAILED = 1;
 
@@ -78,7 +78,8 @@ public final class RenderCommand implements Callable<Integer> {
                 + "; delete it, so that nobody deploys it"));
         plan.applications().stream().filter(one -> one.archive().isEmpty()).forEach(one -> print("BSTP2411I not "
                 + "checked for " + one.name() + ": anything, as it has no archive. Pack the files of "
-                + directory.resolve("descriptors").resolve(one.name()) + " into it"));
+                + directory.resolve("descriptors").resolve(one.name())
+                + " into it, and set its env-entry values"));
         VerdictLines.of(plan, servers).forEach(this::print);
         return plan.verdicts().stream().anyMatch(verdict -> servers.contains(verdict.server())
                 && verdict.result() == Verdict.Result.CANNOT_START) ? FAILED : 0;

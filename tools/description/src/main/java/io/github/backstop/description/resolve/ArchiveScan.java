@@ -138,7 +138,7 @@ final class ArchiveScan {
         return bean.port().isEmpty() ? "session" : "message-driven";
     }
 
-    /** Returns a module of which only the description tells. */
+    /** Returns a module of which only the description tells. Its env-entry values need the archive. */
     private ModuleConfig unseen(Application application, ApplicationModule module) {
         Source source = source(application, "modules", module.path());
         DescribedBindings bindings = bindings(application, module);
@@ -147,11 +147,9 @@ final class ArchiveScan {
         List<BeanBinding> beans = module.beans().values().stream().filter(bean -> !bean.port().isEmpty())
                 .map(bean -> new BeanBinding(application.name(), module.path(), bean.name(), bean.port(), "", false, "",
                         List.of(), source, "", "", Map.of())).toList();
-        ModuleSettings settings = new ModuleSettings(Map.of(), Map.of(), bindings.entries(), Set.of(), Map.of(),
-                Optional.empty());
         return new ModuleConfig(module.path(), beans, bindings.references(), Map.of(), Map.of(), Set.of(), List.of(),
                 List.of(), source, new Components(types, Map.of(), Set.of(), Set.of(), Set.of(), true, List.of(),
-                        settings, ModuleMessaging.NONE));
+                        ModuleSettings.NONE, ModuleMessaging.NONE));
     }
 
     /** A setting for a module or bean that the archive lacks would be ignored. */

@@ -227,4 +227,17 @@ class ReleaseTest {
         assertThat(project.written("descriptors/freight.ear/beans.jar/jboss-ejb3.xml")).contains("java:/lp/BookingLP",
                 "java:/jms/other");
     }
+
+    @Test
+    void anEntrysSecretGoesOnlyIntoTheArchive() throws IOException {
+        project.write("secrets.env", "DESK='tiger'\n");
+        String description = DESCRIPTION.replace("harbour", "${DESK}");
+
+        project.render(description);
+        project.render(description.replace("archive: target/freight-1.0.ear", ""));
+
+        assertThat(descriptor("ejb-jar.xml")).contains(">tiger<");
+        assertThat(project.written("descriptors/freight.ear/beans.jar/ibm-ejb-jar-bnd.xml")).contains("jms/other")
+                .doesNotContain("tiger");
+    }
 }
