@@ -3,6 +3,7 @@ package io.github.backstop.description.application;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,6 +24,7 @@ final class DeclaredClasses {
     private record Component(String module, String className) { }
 
     private final Map<Component, Path> files = new LinkedHashMap<>();
+    private final Set<String> beanClasses = new HashSet<>();
     private final Map<Component, Set<String>> needed = new LinkedHashMap<>();
 
     void add(String module, ClassOutline type) {
@@ -30,6 +32,7 @@ final class DeclaredClasses {
     }
 
     void add(String module, Path file, Element descriptor) {
+        XmlDocuments.descendants(descriptor, "ejb-class").forEach(one -> beanClasses.add(one.getTextContent().strip()));
         XmlDocuments.descendants(descriptor, IN_DESCRIPTOR).stream().map(one -> one.getTextContent().strip())
                 .filter(name -> !name.isEmpty()).forEach(name -> files.putIfAbsent(new Component(module, name), file));
     }
@@ -49,11 +52,17 @@ final class DeclaredClasses {
         List<Change> changes = new ArrayList<>();
         needed.forEach((component, names) -> names.stream()
                 .collect(Collectors.groupingBy(lacking, LinkedHashMap::new, Collectors.toList()))
-                .forEach((servers, absent) -> changes.add(new Change(servers, files.get(component),
-                        ClassFile.oneLine("needs " + absent + (absent.contains(component.className()) ? ""
-                                : " to deploy " + component.className()) + ", and neither the archive nor the new "
-                                + "server has that; add the library, or change the declaration")))));
+                .forEach((servers, absent) -> changes.add(missing(component, servers, absent))));
         changes.removeIf(change -> change.servers().isEmpty());
         return changes;
+    }
+
+    /** A library of the server can have any class but a bean's own. */
+    private Change missing(Component component, Set<TargetServer> servers, List<String> absent) {
+        boolean own = absent.contains(component.className());
+        Change change = new Change(servers, files.get(component), ClassFile.oneLine("needs " + absent
+                + (own ? "" : " to deploy " + component.className()) + ", and neither the archive nor the new server "
+                + "has that; add the library, or change the declaration"));
+        return own && beanClasses.contains(component.className()) ? change : change.onServer();
     }
 }

@@ -111,7 +111,7 @@ final class Libraries {
                         server == TargetServer.WILDFLY ? "org.hibernate." : "org.eclipse.persistence."))
                         .collect(Collectors.toSet()), persistenceProviders.get(name), "names the provider "
                         + ClassFile.oneLine(name) + ", which the new server does not have; remove that line, or add "
-                        + "the provider"))
+                        + "the provider").onServer())
                 .filter(change -> !change.servers().isEmpty());
     }
 

@@ -50,8 +50,7 @@ public final class ApplicationCheck {
     public Set<Change> ofCode() {
         ArchiveContents contents = application.contents();
         Set<Change> found = new LinkedHashSet<>(contents.changes(facts.namespace(), origin.others()));
-        contents.missingLibraries(origin.others()).forEach(change ->
-                found.add(change.blocksStart() ? change.onServer() : change));
+        found.addAll(contents.missingLibraries(origin.others()));
         modules.forEach(module -> found.addAll(module.module().components().changes()));
         found.addAll(UnsettledMessaging.of(facts, origin, application));
         found.addAll(strings());

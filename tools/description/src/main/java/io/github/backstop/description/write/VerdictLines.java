@@ -58,8 +58,10 @@ public final class VerdictLines {
         }
         List<TargetServer> starting = servers(application, one -> one.result() == Verdict.Result.FAILS_IF_CALLED);
         if (!starting.isEmpty()) { // scripts take this id for any application that needs changes
-            lines.add("BSTP2401W " + name + " needs these changes on " + join(starting, ", ")
-                    + ": see BSTP2410W below");
+            boolean ofCode = application.verdicts().stream().filter(one -> wanted.contains(one.server()))
+                    .flatMap(one -> one.changes().stream()).anyMatch(VerdictLines::mattersIfCalled);
+            lines.add("BSTP2401W " + name + " needs these changes on " + join(starting, ", ") + ": see "
+                    + (ofCode ? "BSTP2410W" : "BSTP2421W") + " below");
         }
         List<TargetServer> blocked = servers(application, one -> one.result() == Verdict.Result.CANNOT_START);
         if (!blocked.isEmpty()) {
@@ -67,10 +69,14 @@ public final class VerdictLines {
                     + ": it cannot start without them");
             steps(application, blocked, Change::blocksStart);
         }
-        warnings(application, change -> !change.blocksStart() && !change.ofServer(), "BSTP2410W " + name + " fails on ",
+        warnings(application, VerdictLines::mattersIfCalled, "BSTP2410W " + name + " fails on ",
                 " if this code is called:");
         warnings(application, change -> !change.blocksStart() && change.ofServer(), "BSTP2421W " + name + " fails on ",
                 " unless the server already has these:");
+    }
+
+    private static boolean mattersIfCalled(Change change) {
+        return !change.blocksStart() && !change.ofServer();
     }
 
     private void warnings(ApplicationPlan application, Predicate<Change> kind, String before, String after) {

@@ -5,6 +5,7 @@ import static io.github.backstop.description.render.TestProject.zip;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.backstop.description.render.TestProject.Run;
+import io.github.backstop.qmgr.EmbeddedQueueManager;
 import jakarta.ejb.ActivationConfigProperty;
 import jakarta.ejb.MessageDriven;
 import jakarta.jms.Message;
@@ -68,6 +69,10 @@ class NewBeanTest {
                 .anyMatch(line -> line.startsWith("DEFINE QLOCAL('ORDERS') BOTHRESH(0) BOQNAME('ORDERS.BOQ')"))
                 .contains("DEFINE QLOCAL('ORDERS.BOQ') MAXDEPTH(100000)", "SET AUTHREC PROFILE('ORDERS.BOQ') "
                         + "OBJTYPE(QUEUE) PRINCIPAL('orders') AUTHADD(GET,BROWSE,INQ,PUT,PASSALL)");
+        try (EmbeddedQueueManager mq = EmbeddedQueueManager.named("QM1").mqsc(project.written("production.mqsc"))
+                .start()) {
+            assertThat(mq.queue("ORDERS").depth() + mq.queue("ORDERS.BOQ").depth()).as("both exist").isZero();
+        }
     }
 
     @ParameterizedTest

@@ -173,7 +173,19 @@ class ReleaseTest {
         Run run = project.render(DESCRIPTION.replace("Out: jms/other", "Out: jms/native"));
 
         assertThat(run.exit()).isZero();
-        assertThat(run.out()).contains("BSTP2421W", "needs the resource jms/native").doesNotContain("BSTP2400I");
+        assertThat(run.out()).contains("see BSTP2421W below", "needs the resource jms/native")
+                .doesNotContain("BSTP2400I", "BSTP2410W");
+    }
+
+    @Test
+    void aBuildWithoutItsBeansClassCannotStart() throws IOException {
+        release("META-INF/ejb-jar.xml", BEANS.formatted("3.0").replace("Booking</ejb-name>",
+                "Booking</ejb-name><ejb-class>freight.Booking</ejb-class>"));
+
+        Run run = project.render(DESCRIPTION);
+
+        assertThat(run.exit()).isOne();
+        assertThat(run.out()).contains("cannot start", "needs [freight.Booking]");
     }
 
     @Test
