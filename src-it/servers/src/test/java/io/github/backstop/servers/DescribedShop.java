@@ -103,10 +103,14 @@ final class DescribedShop implements AutoCloseable {
     }
 
     void changeThePasswords() throws IOException, SQLException {
-        logins.setMqPassword(password("new mq"));
-        setSecret("MQ_PASSWORD", password("new mq"));
-        logins.setDatabasePassword(password("new db"));
-        setSecret("DB_PASSWORD", password("new db"));
+        setThePasswords("new ");
+    }
+
+    void setThePasswords(String part) throws IOException, SQLException {
+        logins.setMqPassword(password(part + "mq"));
+        setSecret("MQ_PASSWORD", password(part + "mq"));
+        logins.setDatabasePassword(password(part + "db"));
+        setSecret("DB_PASSWORD", password(part + "db"));
     }
 
     /** Everybody can read the files with the commands' output, so this also finds a secret that was printed. */

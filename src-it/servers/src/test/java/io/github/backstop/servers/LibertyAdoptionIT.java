@@ -6,10 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.github.backstop.testing.FreePorts;
 import java.nio.file.Path;
-import java.sql.Connection;
-import java.sql.Statement;
 import java.time.Duration;
-import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -33,7 +30,6 @@ class LibertyAdoptionIT {
     void installTheLastRelease(@TempDir Path temporary) throws Exception {
         migrated = new MigratedShop(getClass().getSimpleName(), temporary, LastRelease.zip());
         shop = migrated.shop;
-        shop.database().execute("alter table payment add unique (body) deferrable initially deferred");
         shop.installLiberty(httpPort);
         migrated.migrate(" --profile production");
         migrated.handOverTheMqsc();
@@ -62,7 +58,7 @@ class LibertyAdoptionIT {
                 "port OrderPort: the server has maximumSessions: 4, and the file has maximumSessions: 5");
         shop.change(FILE, "maximumSessions: 5", "maximumSessions: 4");
         assertThat(migrated.run(install + " --dry-run")).contains("Change adapter backstop (restarts the server)");
-        killDuringAPrepare();
+        migrated.killDuringAPrepare(this::killTheServer);
         assertThat(migrated.run(install + " || true")).contains("cannot see whether");
         assertThat(migrated.run(install + " --change-subscription")).contains("PricePort: Stopped by OPERATOR");
 
@@ -74,18 +70,6 @@ class LibertyAdoptionIT {
         await().pollInterval(Duration.ofSeconds(2)).untilAsserted(() -> assertThat(console.run("check"))
                 .contains("Passed: 0 errors and 0 warnings for 3 ports", "adapter " + Installation.RELEASE));
         assertThat(migrated.run(install)).contains("Nothing to change.").doesNotContain("Keep ");
-    }
-
-    /** PostgreSQL checks the deferred constraint while it prepares, and waits there for the rival row. */
-    private void killDuringAPrepare() throws Exception {
-        try (Connection rival = shop.database().connect(); Statement statement = rival.createStatement()) {
-            rival.setAutoCommit(false);
-            statement.execute("insert into payment values (8)");
-            shop.queues().send("SHOP.PAYMENTS", List.of("8"));
-            await().until(() -> !shop.database().query("select pid from pg_locks where not granted").isEmpty());
-            killTheServer();
-        }
-        await().until(() -> shop.database().inDoubt().size() == 1);
     }
 
     private void killTheServer() {

@@ -2,6 +2,7 @@
 package io.github.backstop.servers;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.github.backstop.servers.golive.Booked;
 import io.github.backstop.servers.golive.BookingBean;
@@ -11,7 +12,10 @@ import io.github.backstop.servers.golive.Rows;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.Connection;
 import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -82,6 +86,19 @@ final class MigratedShop implements AutoCloseable {
     /** Returns the command that installs the migrated file with this build. */
     String install(String arguments) {
         return "\"$NEW\"/bin/backstop install --file " + OUTPUT + "/backstop.yaml " + arguments;
+    }
+
+    /** PostgreSQL checks the deferred constraint while it prepares, and waits there for the rival row. */
+    void killDuringAPrepare(Runnable kill) throws SQLException {
+        shop.database().execute("alter table payment add unique (body) deferrable initially deferred");
+        try (Connection rival = shop.database().connect(); Statement statement = rival.createStatement()) {
+            rival.setAutoCommit(false);
+            statement.execute("insert into payment values (8)");
+            shop.queues().send("SHOP.PAYMENTS", List.of("8"));
+            await().until(() -> !shop.database().query("select pid from pg_locks where not granted").isEmpty());
+            kill.run();
+        }
+        await().until(() -> shop.database().inDoubt().size() == 1);
     }
 
     /** Runs commands in a shell without variables, and returns their output. */
