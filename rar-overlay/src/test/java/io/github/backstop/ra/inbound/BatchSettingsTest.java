@@ -4,8 +4,8 @@ package io.github.backstop.ra.inbound;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.github.backstop.port.check.CheckMXBean;
 import io.github.backstop.port.check.Finding;
-import io.github.backstop.port.management.CheckMXBean;
 import io.github.backstop.port.management.ListenerPortMXBean;
 import io.github.backstop.ra.BackstopActivationSpec;
 import io.github.backstop.ra.ListenerPortSettings;

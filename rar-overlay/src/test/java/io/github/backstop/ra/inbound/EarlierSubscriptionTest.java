@@ -3,8 +3,8 @@ package io.github.backstop.ra.inbound;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.backstop.port.check.CheckMXBean;
 import io.github.backstop.port.check.Finding;
-import io.github.backstop.port.management.CheckMXBean;
 import io.github.backstop.ra.server.TestBean;
 import java.lang.management.ManagementFactory;
 import java.util.List;

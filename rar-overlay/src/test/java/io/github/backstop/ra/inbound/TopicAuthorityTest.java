@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
+import io.github.backstop.port.check.CheckMXBean;
 import io.github.backstop.port.check.Finding;
-import io.github.backstop.port.management.CheckMXBean;
 import io.github.backstop.port.management.ListenerPortMXBean;
 import io.github.backstop.port.management.QueueAccessMXBean;
 import io.github.backstop.ra.BackstopActivationSpec;

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
+import io.github.backstop.port.check.CheckMXBean;
 import io.github.backstop.port.check.Finding;
 import io.github.backstop.port.check.ServerReport;
-import io.github.backstop.port.management.CheckMXBean;
 import io.github.backstop.port.management.ListenerPortMXBean;
 import io.github.backstop.ra.outbound.BackstopManagedConnectionFactory;
 import io.github.backstop.ra.server.TestBean;

@@ -39,7 +39,7 @@ class StructureTest {
             jms-requeue          listener-port
             dead-letter-handler  listener-port mq-connector
             rar-overlay          port-runtime dead-letter-handler jms-requeue
-            console              fleet
+            console              fleet dead-letter-handler
             ejb-module           jms-requeue
             spring-boot-starter  rar-overlay
             spring-boot-fleet    fleet

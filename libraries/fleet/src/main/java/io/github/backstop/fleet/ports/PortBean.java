@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.fleet.ports;
 
-import io.github.backstop.port.management.CheckMXBean;
+import io.github.backstop.port.check.CheckMXBean;
 import io.github.backstop.port.management.ListenerPortMXBean;
 import io.github.backstop.port.management.QueueAccessMXBean;
 import java.lang.reflect.InvocationHandler;

@@ -3,9 +3,9 @@ package io.github.backstop.fleet.ports;
 
 import io.github.backstop.port.check.ChannelLimits;
 import io.github.backstop.port.check.ChannelUse;
+import io.github.backstop.port.check.CheckMXBean;
 import io.github.backstop.port.check.Finding;
 import io.github.backstop.port.check.ServerReport;
-import io.github.backstop.port.management.CheckMXBean;
 import io.github.backstop.port.management.ListenerPortMXBean;
 import io.github.backstop.port.management.OpenSetting;
 import java.util.Arrays;

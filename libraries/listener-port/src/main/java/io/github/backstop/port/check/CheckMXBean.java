@@ -1,10 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.github.backstop.port.management;
-
-import io.github.backstop.port.check.ChannelLimits;
-import io.github.backstop.port.check.ChannelUse;
-import io.github.backstop.port.check.Finding;
-import io.github.backstop.port.check.ServerReport;
+package io.github.backstop.port.check;
 
 /** What the console asks of a port for {@code backstop check}, as {@code io.github.backstop:type=Check,name="..."}. */
 public interface CheckMXBean {
