@@ -216,15 +216,20 @@ class RoundTripTest extends Incident {
             assertThat(rows).extracting(FailedMessage::port).containsExactlyInAnyOrderElementsOf(ports);
         }
         rows.forEach(row -> ports.remove(row.port()));
+        // A list shows the port that jms.Dst names, but a job needs more.
+        boolean onlyListed = cell.route() == Route.JOB && cell.evidence() == Evidence.NO_JOURNAL
+                && cell.place() != Place.DEAD_LETTER && cell.hasSingleOrigin();
         for (FailedMessage row : rows) {
             long before = moved();
             try {
                 resendUnaided(cell, row, other);
+                assertThat(onlyListed).as("a job has taken jms.Dst alone for an origin").isFalse();
             } catch (PortRefusedException refusal) {
-                assertThat(row.port()).as(refusal.getMessage()).isEmpty();
+                assertThat(row.port()).as(refusal.getMessage()).isEqualTo(onlyListed ? "LP.RATES" : "");
                 assertThat(refusal).hasMessageContaining("origin");
                 assertThat(moved()).isEqualTo(before);
-                assertThat(run(resendTo(ports.remove(0), ids(List.of(row)))).note()).isEmpty();
+                String origin = onlyListed ? row.port() : ports.remove(0);
+                assertThat(run(resendTo(origin, ids(List.of(row)))).note()).isEmpty();
             }
         }
     }
