@@ -221,7 +221,7 @@ class WaitingMessagesTest extends Incident {
         assertThat(explanations.ask("LP.OTHER", Map.of("retryFor", "0")).values())
                 .containsEntry("outageDetection", "false").containsEntry("redeliveryDelay", "0");
         io.github.backstop.ra.server.Ports.awaitState("LP.RETURNS", "STARTED");
-        assertThat(explanations.ask("LP.RETURNS", Map.of()).steps().get(0)).contains("retryFor is left out");
+        assertThat(explanations.ask("LP.RETURNS", Map.of()).steps().get(0)).contains("retryFor is ignored");
         assertThat(explanations.ask("LP.RETURNS", Map.of("BOTHRESH", "0")).values())
                 .containsEntry("retryFor", "900").containsEntry("maximumRetries", "-1");
     }

@@ -27,7 +27,7 @@ public record Explanation(Situation situation, List<Round> rounds, List<Warning>
     public List<String> steps() {
         List<String> steps = new ArrayList<>();
         situation.settings().leftOut().forEach((name, why) ->
-                steps.add("The profile's " + name + " is left out, because " + why));
+                steps.add("The profile's " + name + " is ignored, because " + why));
         for (int i = 0; i < rounds.size(); i++) {
             Round round = rounds.get(i);
             if (i > 0) {

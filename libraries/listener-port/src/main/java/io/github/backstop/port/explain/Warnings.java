@@ -188,7 +188,7 @@ final class Warnings {
         int threshold = situation.threshold();
         if (holds(Risk.OUTAGE_MOVES_ALL)) {
             add(Kind.OUTAGE_MOVES_ALL, "if every delivery fails, as when a database is down, "
-                    + movesInOutage("all waiting messages", "the port keeps running"), useRetryFor(
+                    + movesInOutage("all queued messages", "the port keeps running"), useRetryFor(
                     Remedy.of("set outageDetection=true to pause the port in an outage"),
                     Remedy.of("set maxSequentialDeliveryFailures above " + threshold + " to stop it, and "
                             + "halfOpenAfter to restart it automatically")));

@@ -209,7 +209,7 @@ public final class PortMode {
     /** Returns the names of the settings that have no effect on this port, each with the reason. */
     public Map<String, String> withoutEffect() {
         Map<String, String> reasons = new LinkedHashMap<>();
-        settings.leftOut().forEach((name, why) -> reasons.put(name, "the profile's value is left out, because " + why));
+        settings.leftOut().forEach((name, why) -> reasons.put(name, "the profile's value is ignored, because " + why));
         if (isOrderOverruled()) {
             reasons.put(PortProperties.KEEP_ORDER.name(), "the queue has BOTHRESH(" + threshold + "), so waiting "
                     + "messages are put back at its end; set BOTHRESH(0) to keep the order");
