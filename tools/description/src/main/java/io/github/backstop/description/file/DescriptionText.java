@@ -125,7 +125,7 @@ public final class DescriptionText {
 
     private static Keys dataSource(DataSource source) {
         return new Keys().text("class", source.className())
-                .unless(String.valueOf(DataSource.isXaByName(source.className())), "xa", String.valueOf(source.xa()))
+                .unless("true", "xa", String.valueOf(source.xa()))
                 .list("drivers", source.drivers())
                 .unless(DefaultNames.ofPool(source.jndiName()), "name", source.name())
                 .text("poolSize", source.poolSize()).text("isolation", source.isolation())

@@ -79,7 +79,7 @@ final class Format {
                     matching("\\w[\\w.]*", "the name of a class")),
             Map.entry("drivers", new Values(text("drivers", "Paths of the driver's jars.", NAME))),
             POOL_NAME, POOL_SIZE,
-            text("xa", "Whether class is an XADataSource. Default: whether its name has XA.", BOOLEAN),
+            text("xa", "Whether class is an XADataSource. Default: true.", BOOLEAN),
             text("isolation", "The isolation level. Default: the server's.", oneOf("TRANSACTION_READ_UNCOMMITTED",
                     "TRANSACTION_READ_COMMITTED", "TRANSACTION_REPEATABLE_READ", "TRANSACTION_SERIALIZABLE")),
             Map.entry("properties", new Named("Properties of the driver's class, with user and password.",

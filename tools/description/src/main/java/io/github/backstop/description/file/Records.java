@@ -42,10 +42,9 @@ final class Records {
     }
 
     private static DataSource dataSource(String jndiName, Section source) {
-        String className = source.text("class");
-        boolean xa = source.text("xa").isEmpty() ? DataSource.isXaByName(className)
-                : Boolean.parseBoolean(source.text("xa"));
-        return new DataSource(jndiName, source.text("name"), className, xa, source.list("drivers"),
+        // A class without XA then fails at once, whereas a pool without XA would silently repeat work after a crash.
+        boolean xa = !source.text("xa").equalsIgnoreCase("false");
+        return new DataSource(jndiName, source.text("name"), source.text("class"), xa, source.list("drivers"),
                 source.text("poolSize"), source.text("isolation"), source.section("properties").texts());
     }
 

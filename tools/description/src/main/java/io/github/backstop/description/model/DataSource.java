@@ -22,11 +22,6 @@ public record DataSource(String jndiName, String name, String className, boolean
         properties = Ordered.copy(properties);
     }
 
-    /** Returns whether a class is taken for an XADataSource if the file does not say. */
-    public static boolean isXaByName(String className) {
-        return className.contains("XA");
-    }
-
     DataSource withDrivers(List<String> others) {
         return new DataSource(jndiName, name, className, xa, others, poolSize, isolation, properties);
     }

@@ -99,6 +99,19 @@ class FormatOneTest {
     }
 
     @Test
+    void aDataSourceHasXaWhateverItsClassIsCalled() throws IOException {
+        Path file = Files.writeString(directory.resolve(DescriptionFile.NAME), """
+                format: 1
+                dataSources:
+                  jdbc/a: {class: org.mariadb.jdbc.MariaDbDataSource, drivers: [a.jar]}
+                  jdbc/b: {class: org.mariadb.jdbc.MariaDbDataSource, drivers: [a.jar], xa: false}
+                """);
+
+        assertThat(DescriptionFile.read(file).description().dataSources().values()).extracting(DataSource::xa)
+                .containsExactly(true, false);
+    }
+
+    @Test
     void whatIsWrittenIsReadBack() throws IOException {
         Description read = DescriptionFile.read(FormatOne.copyTo(directory)).description();
 
