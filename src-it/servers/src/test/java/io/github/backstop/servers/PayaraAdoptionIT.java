@@ -5,8 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.nio.file.Path;
-import java.sql.Connection;
-import java.sql.Statement;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -74,7 +72,6 @@ class PayaraAdoptionIT {
         try (MigratedShop migrated = new MigratedShop("PayaraAdoptionIT-cell", temporary, LastRelease.zip());
                 GuidePayara payara = new GuidePayara(migrated.shop)) {
             Installation shop = migrated.shop;
-            shop.database().execute("alter table payment add unique (body) deferrable initially deferred");
             payara.startANewDomain();
             migrated.migrate(" --profile production");
             migrated.handOverTheMqsc();
@@ -90,7 +87,10 @@ class PayaraAdoptionIT {
 
             String install = migrated.install("payara");
             assertThat(migrated.run(install + " --dry-run")).contains("Change adapter backstop (restarts the server)");
-            killDuringAPrepare(shop, payara);
+            migrated.killDuringAPrepare(() -> {
+                payara.kill();
+                await().until(() -> shop.processesOf("payara").isEmpty());
+            });
             assertThat(migrated.run(install + " --change-subscription")).contains("PricePort: Stopped by OPERATOR");
 
             await().untilAsserted(() ->
@@ -103,19 +103,6 @@ class PayaraAdoptionIT {
                     assertThat(shop.database().query("select body from price")).containsExactly("7"));
             assertUpgraded(payara, console, install);
         }
-    }
-
-    /** PostgreSQL checks the deferred constraint while it prepares, and waits there for the rival row. */
-    private static void killDuringAPrepare(Installation shop, GuidePayara payara) throws Exception {
-        try (Connection rival = shop.database().connect(); Statement statement = rival.createStatement()) {
-            rival.setAutoCommit(false);
-            statement.execute("insert into payment values (8)");
-            shop.queues().send("SHOP.PAYMENTS", List.of("8"));
-            await().until(() -> !shop.database().query("select pid from pg_locks where not granted").isEmpty());
-            payara.kill();
-            await().until(() -> shop.processesOf("payara").isEmpty());
-        }
-        await().until(() -> shop.database().inDoubt().size() == 1);
     }
 
     /** Returns the node id, and the names of the pools, the aliases and the applications. */

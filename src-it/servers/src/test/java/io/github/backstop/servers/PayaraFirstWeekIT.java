@@ -45,9 +45,10 @@ class PayaraFirstWeekIT extends FirstWeekContract {
         shop.set("LC_ALL", "C.UTF-8");
         String nodeId = payara.nodeId();
         payara.run("asadmin set " + GuidePayara.PORT + "otherProperties=recoveryInterval=17");
-        shop.change(DescribedShop.FILE, "queueName: ORDERS\n", "queueName: ORDERS\n    outagePause: 3\n");
-        shop.change(DescribedShop.FILE, "    name: shop", "    poolSize: 6\n    name: shop");
-        shop.change(DescribedShop.FILE, "    userName:", "    applicationName: 'a:b=ü'\n    userName:");
+        shop.change(DescribedShop.FILE, "queueName: ORDERS\n",
+                "queueName: ORDERS\n    outagePause: 3\n    description: 'a:b=ü'\n");
+        shop.change(DescribedShop.FILE, "    name: shop", "    poolSize: 40\n    name: shop");
+        shop.change(DescribedShop.FILE, "    userName:", "    applicationName: shop\n    userName:");
         try (ServerProcess killed = shop.freshShell("exec " + command("")).start().awaitOutput("Stopping the domain")) {
             killed.process().destroyForcibly();
             await().until(killed::hasEnded);
@@ -57,7 +58,7 @@ class PayaraFirstWeekIT extends FirstWeekContract {
         assertAllIsWell();
         assertThat(console().run("show LP.ORDERS")).containsPattern("recoveryInterval\\W+17")
                 .containsPattern("outagePause\\W+3");
-        assertThat(payara.domainXml()).contains("max-pool-size=\"6\"", "value=\"a:b=ü\"");
+        assertThat(payara.domainXml()).contains("max-pool-size=\"40\"", "value=\"a:b=ü\"");
         assertThat(payara.nodeId()).isEqualTo(nodeId).matches("[0-9a-f]{16}");
     }
 }
