@@ -8,6 +8,9 @@ import io.github.backstop.description.server.ServerObject.Kind;
 import io.github.backstop.description.server.Work;
 import java.io.IOException;
 import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +25,7 @@ record DomainChecks(DomainPlan plan) {
 
     void run() throws IOException, InterruptedException, RefusedException {
         checkValues();
+        checkOperator();
         for (Change change : plan.work().changes()) {
             if (!change.isRemoval()) {
                 check(change);
@@ -41,6 +45,23 @@ record DomainChecks(DomainPlan plan) {
             if (other != null) {
                 throw new RefusedException(other + " and " + variable + " would share a password alias, because "
                         + "Payara ignores the case of its name. Rename one of them.");
+            }
+        }
+    }
+
+    /** Each line of the file realm has a name, a hash and the groups. */
+    private void checkOperator() throws IOException, RefusedException {
+        Work work = plan.work();
+        Path users = plan.domain().config("keyfile");
+        if (work.variables().getOrDefault(Work.OPERATOR_PASSWORD, "").isEmpty()
+                || !work.changedVariables().contains(Work.OPERATOR_PASSWORD) || !Files.exists(users)) {
+            return;
+        }
+        for (String line : Files.readAllLines(users, StandardCharsets.ISO_8859_1)) {
+            if (line.startsWith("operator;") && !List.of(line.split("[;,]")).contains(DomainUpdate.OPERATORS)) {
+                throw new RefusedException("The domain has a user operator without the group " + DomainUpdate.OPERATORS
+                        + ", who may belong to another application. Add that group, or leave out operatorPassword "
+                        + "and log in with --user.");
             }
         }
     }

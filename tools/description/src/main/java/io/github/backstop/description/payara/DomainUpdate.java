@@ -20,6 +20,7 @@ import java.util.stream.Stream;
 
 /** Does one piece of work on a domain: the configuration, at most one restart, and then the applications. */
 final class DomainUpdate {
+    static final String OPERATORS = "backstop-operator";
     private static final Duration BOOT = Duration.ofMinutes(10);
     /** A wrong address or password can hold up the boot, and the work may be its repair. */
     private static final Duration BOOT_BEFORE_A_RESTART = Duration.ofMinutes(2);
@@ -56,6 +57,8 @@ final class DomainUpdate {
             restart |= work.restart() || environmentChanged;
         } else {
             start(); // asadmin can change only a running domain
+            // Its ports now have their old settings, and nobody applies the new ones after a start.
+            restart |= changes(Set.of(Kind.PORT)).anyMatch(change -> !change.isAddition() && !change.isRemoval());
         }
         if (restart) {
             domain.awaitBoot(BOOT_BEFORE_A_RESTART);
@@ -125,7 +128,7 @@ final class DomainUpdate {
             boolean exists = domain.asadmin().call(List.of("list-file-users")).lines()
                     .anyMatch(line -> line.strip().equals("operator"));
             domain.asadmin().call(exists ? List.of("update-file-user", "operator")
-                    : List.of("create-file-user", "--groups", "backstop-operator", "operator"),
+                    : List.of("create-file-user", "--groups", OPERATORS, "operator"),
                     "AS_ADMIN_USERPASSWORD", password);
         }
     }

@@ -190,6 +190,15 @@ class PayaraChangesTest extends ShopObjects {
     }
 
     @Test
+    void aStoppedDomainsPortStartsWithItsNewSettings() throws Exception {
+        set(PORT, "retryFor", "60");
+        domain.close();
+
+        assertThat(install()).map(call -> call.split(" ")[0])
+                .containsExactly("start-domain", "set", "stop-domain", "start-domain");
+    }
+
+    @Test
     void aStopThatHasOutlivedItsInstallationIsWaitedFor() throws Exception {
         domain.change("glassfish/bin/asadmin", "shift 7", "shift 7; read -r line; touch ended; exit");
         Process stop = new ProcessBuilder("sh", domain.file("glassfish/bin/asadmin").toString(), "--terse=true",

@@ -32,6 +32,16 @@ class PayaraRefusalsTest extends ShopObjects {
     }
 
     @Test
+    void anOperatorOfAnotherApplication() throws Exception {
+        domain.append(DOMAIN + "config/keyfile", "# users\noperator;{SSHA256}abc=;plant,backstop-operators\n");
+        assertRefused("a user operator without the group backstop-operator");
+
+        domain.change(DOMAIN + "config/keyfile", "operators", "operator");
+
+        assertThat(install("OPERATOR_PASSWORD")).contains("start-domain");
+    }
+
+    @Test
     void twoVariablesForOneAlias() throws Exception {
         variables.put("mq_password", "other-secret");
         set(FACTORY, "sslKeyStorePassword", "${ENV=mq_password}");
@@ -110,7 +120,7 @@ class PayaraRefusalsTest extends ShopObjects {
 
     private void assertRefused(String reason) throws Exception {
         String asenv = domain.read(ASENV);
-        assertThatThrownBy(() -> install("MQ_PASSWORD")).isInstanceOf(RefusedException.class)
+        assertThatThrownBy(() -> install("MQ_PASSWORD", "OPERATOR_PASSWORD")).isInstanceOf(RefusedException.class)
                 .hasMessageContaining(reason).hasMessageNotContaining("-secret");
         assertThat(domain.calls()).isEmpty();
         assertThat(domain.read(ASENV)).isEqualTo(asenv);
