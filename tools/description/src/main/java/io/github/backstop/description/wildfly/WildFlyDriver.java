@@ -125,6 +125,9 @@ public final class WildFlyDriver implements ServerDriver {
         if (!variables(work).isEmpty()) {
             VariablesFile.check(home.settings(), variables(work).keySet());
         }
+        if (!newOperatorPassword(work).isEmpty()) {
+            OperatorLogin.check(home.configurations(), newOperatorPassword(work));
+        }
         if (work.restart() && needsNewProcess(server, work)) {
             server.requireSameNodeId();
             Optional<String> service = server.process().flatMap(WildFlyProcess::service);
@@ -161,6 +164,11 @@ public final class WildFlyDriver implements ServerDriver {
         return Collections.disjoint(variables.keySet(), work.changedVariables()) ? Map.of() : variables;
     }
 
+    private static String newOperatorPassword(Work work) {
+        return work.changedVariables().contains(Work.OPERATOR_PASSWORD)
+                ? work.variables().getOrDefault(Work.OPERATOR_PASSWORD, "") : "";
+    }
+
     /** Only a new run of standalone.sh reads standalone.conf and its options. */
     private static boolean needsNewProcess(WildFlyServer server, Work work) {
         return server.restartingScript().isEmpty() || !variables(work).isEmpty();
@@ -182,9 +190,7 @@ public final class WildFlyDriver implements ServerDriver {
             throws IOException, InterruptedException, RefusedException {
         location.progress().accept("Changing WildFly");
         server.awaitManagement();
-        if (server.restartingScript().isPresent()) {
-            server.rememberLaunch();
-        }
+        server.rememberLaunch(false);
         List<String> commands = batch(update.resources());
         if (!update.activations().isEmpty()) {
             commands.add(":read-attribute(name=server-state)");
@@ -225,10 +231,9 @@ public final class WildFlyDriver implements ServerDriver {
             }
             operations.add(Resources.USE_GENERATED_ID);
         }
-        server.rememberLaunch();
-        String operator = work.variables().getOrDefault(Work.OPERATOR_PASSWORD, "");
-        if (work.changedVariables().contains(Work.OPERATOR_PASSWORD) && !operator.isEmpty()) {
-            OperatorLogin.store(home.configurations(), operator);
+        server.rememberLaunch(newProcess);
+        if (!newOperatorPassword(work).isEmpty()) {
+            OperatorLogin.store(home.configurations(), newOperatorPassword(work));
         }
         boolean clean = newProcess ? startAnew(server, batch(operations), variables(work))
                 : restartInPlace(server, batch(operations));

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 
 /** A server as it is at one moment: its process, how it would be started, and its configuration. */
 final class WildFlyServer {
-    private static final String LAUNCH_FILE = "wildfly-start.txt";
+    private static final String DEFAULT_NODE_ID = "1";
     private static final String CONNECT_MILLIS = "300000";
     /** The system counts a process's start from its own boot, in whole seconds. */
     private static final Duration START_ERROR = Duration.ofSeconds(2);
@@ -28,6 +28,8 @@ final class WildFlyServer {
     private final Optional<WildFlyProcess> process;
     /** Empty if the server is stopped, and no installation has started it. */
     private final Optional<Launch> last;
+    /** The one that the server had then. It can come from an environment that this command does not have. */
+    private final String lastNodeId;
     private final Launch next;
     private final boolean told;
     private final Configuration configuration;
@@ -39,7 +41,11 @@ final class WildFlyServer {
         process = WildFlyProcess.find(home.base());
         List<String> jvmOptions = List.of(Objects.toString(home.variable("JAVA_OPTS"), "").replaceAll("[\"']", "")
                 .split("\\s+"));
-        last = process.isPresent() ? process.map(WildFlyProcess::launch) : remembered(jvmOptions);
+        List<String> remembered = Files.exists(launchFile()) ? Files.readAllLines(launchFile()) : List.of();
+        boolean known = process.isEmpty() && remembered.size() >= 2;
+        last = known ? Optional.of(new Launch(remembered.subList(2, remembered.size()), Path.of(remembered.get(0)),
+                jvmOptions)) : process.map(WildFlyProcess::launch);
+        lastNodeId = known ? remembered.get(1) : DEFAULT_NODE_ID;
         told = !given.isEmpty();
         Launch chosen = told || last.isEmpty() ? new Launch(given, Path.of("").toAbsolutePath(), jvmOptions)
                 : new Launch(last.get().options(), last.get().directory(), jvmOptions);
@@ -59,22 +65,21 @@ final class WildFlyServer {
         }
     }
 
-    /** The file has the directory, and then an option on each line. */
-    private Optional<Launch> remembered(List<String> jvmOptions) throws IOException {
-        Path file = home.privateFile(LAUNCH_FILE);
-        if (!Files.exists(file)) {
-            return Optional.empty();
-        }
-        List<String> lines = Files.readAllLines(file);
-        return lines.stream().findFirst().map(directory ->
-                new Launch(lines.subList(1, lines.size()), Path.of(directory), jvmOptions));
+    /** The file has the directory, the node id, and then an option on each line. */
+    private Path launchFile() {
+        return home.privateFile("wildfly-start.txt");
     }
 
-    /** Lets an installation that finds the server stopped start it in the same way. */
-    void rememberLaunch() throws IOException {
-        Path file = home.privateFile(LAUNCH_FILE);
-        PrivateFiles.directory(file.getParent());
-        PrivateFiles.write(file, next.directory() + "\n" + String.join("\n", next.options()) + "\n");
+    /**
+     * Lets an installation that finds the server stopped start it in the same way.
+     *
+     * @param newProcess whether standalone.sh is about to be run again
+     */
+    void rememberLaunch(boolean newProcess) throws IOException, InterruptedException, RefusedException {
+        Launch launch = newProcess ? next : process.orElseThrow().launch();
+        PrivateFiles.directory(launchFile().getParent());
+        PrivateFiles.write(launchFile(), launch.directory() + "\n" + nodeId(newProcess) + "\n"
+                + String.join("\n", launch.options()) + "\n");
     }
 
     Optional<WildFlyProcess> process() {
@@ -106,8 +111,12 @@ final class WildFlyServer {
 
     /** @param newProcess whether standalone.sh is run again */
     boolean hasDefaultNodeId(boolean newProcess) throws IOException, InterruptedException, RefusedException {
-        return "1".equals(newProcess ? next.resolve(configuration.nodeId(), configuration, home::variable)
-                : resolveNow(configuration.nodeId()));
+        return nodeId(newProcess).equals(DEFAULT_NODE_ID);
+    }
+
+    private String nodeId(boolean newProcess) throws IOException, InterruptedException, RefusedException {
+        return newProcess ? next.resolve(configuration.nodeId(), configuration, home::variable)
+                : resolveNow(configuration.nodeId());
     }
 
     /** Refuses a start after which recovery would not know the server's prepared transactions. */
@@ -120,12 +129,15 @@ final class WildFlyServer {
             }
             return;
         }
-        String present = process.isPresent() ? resolveNow(configuration.nodeId())
-                : last.get().resolve(configuration.nodeId(), configuration, home::variable);
-        String afterStart = next.resolve(configuration.nodeId(), configuration, home::variable);
-        if (!present.equals("1") && !present.equals(afterStart)) {
+        String present = process.isPresent() ? nodeId(false) : lastNodeId;
+        if (process.isEmpty() && present.equals(DEFAULT_NODE_ID)) {
+            // That installation has given the server its id.
+            present = last.get().resolve(configuration.nodeId(), configuration, home::variable);
+        }
+        if (!present.equals(DEFAULT_NODE_ID) && !present.equals(nodeId(true))) {
             throw new RefusedException("WildFly has the node id " + present + ", which its recovery needs, and would "
-                    + "start with another. Add its options to this command, as in: -- -Djboss.tx.node.id=" + present);
+                    + "start with another. Add its options to this command, as in: -- -Djboss.tx.node.id=" + present
+                    + (process.isPresent() ? "" : "\nIf you have changed the id on purpose, start the server first."));
         }
     }
 

@@ -43,8 +43,12 @@ final class ReleasedServer {
     }
 
     WildFlyDriver driver(String... options) throws RefusedException {
-        return new WildFlyDriver(new ServerLocation(Optional.of(home), List.of(options),
-                Map.of("PATH", System.getenv("PATH")), line -> { }));
+        return new WildFlyDriver(location(options));
+    }
+
+    ServerLocation location(String... options) {
+        return new ServerLocation(Optional.of(home), List.of(options), Map.of("PATH", System.getenv("PATH")),
+                line -> { });
     }
 
     /** Returns the object as the server has it. */

@@ -82,12 +82,34 @@ class WildFlyDriverTest {
     @Test
     void theOptionsOfTheLastStartOutlastAKill() throws Exception {
         server.write("standalone/backstop-install/wildfly-start.txt",
-                "/\n-c\nstandalone-full.xml\n" + NODE_ID + "\n-Djboss.http.port=9000\n");
+                "/\nshop-1\n-c\nstandalone-full.xml\n" + NODE_ID + "\n-Djboss.http.port=9000\n");
 
         assertThat(server.driver().console()).hasToString("http://127.0.0.1:9000/backstop/");
         assertThatCode(() -> server.driver().validate(RESTART)).doesNotThrowAnyException();
         assertThatThrownBy(() -> server.driver("-Djboss.tx.node.id=shop-2").validate(RESTART))
                 .hasMessageContaining("has the node id shop-1");
+    }
+
+    @Test
+    void aNodeIdFromAServicesEnvironmentIsNotLostAfterACrash() throws Exception {
+        run(NODE_ID, "-c", "standalone-full.xml");
+        new WildFlyServer(new WildFlyHome(server.location()), List.of()).rememberLaunch(false);
+        stop();
+
+        assertThatThrownBy(() -> server.driver().validate(RESTART)).hasMessageContaining("has the node id shop-1");
+        assertThatCode(() -> server.driver(NODE_ID).validate(RESTART)).doesNotThrowAnyException();
+    }
+
+    @Test
+    void anotherApplicationsOperatorKeepsItsPassword() throws Exception {
+        Work work = new Work(List.of(), List.of(), Map.of(Work.OPERATOR_PASSWORD, "pw"),
+                Set.of(Work.OPERATOR_PASSWORD), true);
+        server.write("standalone/configuration/application-users.properties", "operator=old\n");
+        server.write("standalone/configuration/application-roles.properties", "operator=clerk\n");
+        assertThatThrownBy(() -> server.driver(NODE_ID).validate(work)).hasMessageContaining("has a user operator");
+
+        server.write("standalone/configuration/application-roles.properties", "operator=clerk,backstop-operator\n");
+        assertThatCode(() -> server.driver(NODE_ID).validate(work)).doesNotThrowAnyException();
     }
 
     @Test
