@@ -25,7 +25,9 @@
       <tr>
         <td class="quiet">@template.part.time(entry.at())</td>
         <td class="tight">${Format.label(entry.kind().name())}</td>
-        <td class="tight">${entry.port()}</td>
+        <td class="tight">
+          @if(!entry.port().isEmpty())<a href="${Link.port(entry.port()).href()}">${entry.port()}</a>@endif
+        </td>
         <td class="fill"><bdi>@template.part.sentence(ShortText.cut(entry.text()))</bdi></td>
       </tr>
     @endfor
