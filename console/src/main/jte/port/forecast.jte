@@ -1,9 +1,9 @@
 <%-- SPDX-License-Identifier: Apache-2.0 --%>
 @import io.github.backstop.console.pages.html.Format
 @import io.github.backstop.console.pages.port.PortPage
-@import io.github.backstop.port.status.Condition
-@import io.github.backstop.port.status.Quantities
+@import io.github.backstop.port.explain.Quantities
 @import io.github.backstop.port.management.OpenForecast
+@import io.github.backstop.port.status.Condition
 @param PortPage page
 @param OpenForecast forecast
 !{boolean timed = forecast.retryForSeconds() > 0;}

@@ -1,7 +1,7 @@
 <%-- SPDX-License-Identifier: Apache-2.0 --%>
 @import io.github.backstop.console.pages.html.Format
 @import io.github.backstop.console.pages.port.PortPage
-@import io.github.backstop.port.status.Quantities
+@import io.github.backstop.port.explain.Quantities
 @import io.github.backstop.port.management.SavedSettings
 @param PortPage page
 @param SavedSettings saved

@@ -3,6 +3,7 @@ package io.github.backstop.fleet.member;
 
 import io.github.backstop.fleet.ports.PortStory;
 import io.github.backstop.platform.CommandWords;
+import io.github.backstop.port.explain.Quantities;
 import io.github.backstop.port.explain.Remedy;
 import io.github.backstop.port.failure.CauseLine;
 import io.github.backstop.port.status.Condition;
@@ -10,7 +11,6 @@ import io.github.backstop.port.status.Fault;
 import io.github.backstop.port.status.PortStatus;
 import io.github.backstop.port.status.PortStatus.Stopper;
 import io.github.backstop.port.status.PortStatus.Wait;
-import io.github.backstop.port.status.Quantities;
 import io.github.backstop.port.status.Reason;
 import io.github.backstop.port.status.StatusDetails;
 import io.github.backstop.port.status.StatusDetails.Trait;

@@ -2,11 +2,11 @@
 package io.github.backstop.fleet.member;
 
 import io.github.backstop.platform.CommandWords;
+import io.github.backstop.port.explain.Quantities;
 import io.github.backstop.port.explain.Remedy;
 import io.github.backstop.port.status.FailingMessages;
 import io.github.backstop.port.status.Fault;
 import io.github.backstop.port.status.Limits;
-import io.github.backstop.port.status.Quantities;
 import io.github.backstop.port.status.StatusDetails;
 import io.github.backstop.port.status.StatusDetails.Trait;
 import io.github.backstop.port.status.SuspectMessage;

@@ -2,7 +2,6 @@
 package io.github.backstop.port.explain;
 
 import io.github.backstop.port.state.StoppedBy;
-import io.github.backstop.port.status.Quantities;
 import io.github.backstop.port.verdict.PortMode;
 import java.util.List;
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.github.backstop.console.deadletters;
+package io.github.backstop.console.failures.service;
 
+import io.github.backstop.console.deadletters.DeadLetters;
 import io.github.backstop.console.failures.FailedMessages;
 import jakarta.ejb.ConcurrencyManagement;
 import jakarta.ejb.ConcurrencyManagementType;

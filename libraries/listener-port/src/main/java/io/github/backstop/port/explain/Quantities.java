@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.github.backstop.port.status;
+package io.github.backstop.port.explain;
 
 /** Writes times and settings with their units. */
 public final class Quantities {
