@@ -65,6 +65,7 @@ class SetUpMistakesTest extends Incident {
                 .contains("Backout queue LATER does not exist on QM1; DEFINE QLOCAL", "badge warn\">Started"));
         assertThat(console.page("LP.ORDERS")).contains("Backout queue LATER does not exist",
                 "<code>DEFINE QLOCAL('LATER')</code>");
+        assertThat(port.getStatus().get("traits")).contains("BACKOUT_QUEUE_MISSING");
 
         queueManager.mqsc("DEFINE QLOCAL(LATER)");
 

@@ -154,6 +154,17 @@ class AlertTablesTest {
         }
     }
 
+    /** The values are those that 0.15.0 stores for such a port. */
+    @Test
+    void anotherServerWarnsOfTheMissingBackoutQueueOfOne() throws Exception {
+        try (TestServer later = open("0.15.0/postgres.sql", "one", "later")) {
+            POSTGRES.sql("update backstop_port set state = 'STARTED', label = 'Started', stopped_by = '', "
+                    + "waits_for = '', traits = 'BACKOUT_QUEUE_MISSING' where port = 'LP.ORDERS'");
+
+            await().untilAsserted(() -> assertThat(later.overview()).contains("Its backout queue does not exist"));
+        }
+    }
+
     @Test
     void theyKeepTheirActionsAndWitnessesOnH2() throws Exception {
         try (TestServer later = TestServer.onReleasedH2(FILES.resolve("0d389039"), directory)) {

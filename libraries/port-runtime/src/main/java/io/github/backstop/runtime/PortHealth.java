@@ -94,6 +94,9 @@ public final class PortHealth {
                     .fields());
             StatusDetails details = new DetailsReading(guarded, consumer, state())
                     .of(condition, group, fields.get("cause"), waits, problem);
+            if (missing.isKnown()) {
+                details = details.with(StatusDetails.Trait.BACKOUT_QUEUE_MISSING);
+            }
             boolean expiring = !condition.isHealthy() && expiry.hasSeenExpiry();
             fields.putAll((expiring ? details.with(StatusDetails.Trait.EXPIRING) : details).fields());
             // Here too, because converting all settings is the largest cost of a console's periodic reading.

@@ -15,6 +15,7 @@ import io.github.backstop.fleet.ports.QueueFigures;
 import io.github.backstop.port.management.SavedSettings;
 import io.github.backstop.port.status.Condition;
 import io.github.backstop.port.status.PortStatus.Stopper;
+import io.github.backstop.port.status.StatusDetails.Trait;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -208,6 +209,9 @@ public record PortRow(PortSignals signals, QueueFigures queues, ActivityChart ch
 
     /** Returns what a running port lacks. For any other, the diagnosis has the advice. */
     public Optional<String> advice() {
+        if (source == Source.NONE && worst().details().has(Trait.BACKOUT_QUEUE_MISSING)) {
+            return Optional.of("Its backout queue does not exist");
+        }
         return Optional.of(port().advice()).filter(text -> port().isStarted() && !text.isEmpty())
                 .map(PortStory::capital);
     }

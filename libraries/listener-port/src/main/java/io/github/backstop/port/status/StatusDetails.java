@@ -41,7 +41,9 @@ public record StatusDetails(Set<Trait> traits, Fault fault, Fault failure, Fault
         /** A waiting message was seen that expires before its wait is likely to end. */
         EXPIRING,
         /** The message at which the port has stopped is no longer in its way. */
-        MESSAGE_GONE
+        MESSAGE_GONE,
+        /** The running port's BOQNAME names no queue. */
+        BACKOUT_QUEUE_MISSING
     }
 
     /** Reads what {@link #fields} gives. Any key may be missing. */
@@ -96,6 +98,7 @@ public record StatusDetails(Set<Trait> traits, Fault fault, Fault failure, Fault
     public String sortKey() {
         Set<Trait> known = new HashSet<>(traits);
         known.remove(Trait.EXPIRING);
+        known.remove(Trait.BACKOUT_QUEUE_MISSING);
         return new StatusDetails(known, fault, failure, refusedMove, limits, "", "", SuspectMessage.NONE).fields()
                 .toString();
     }
