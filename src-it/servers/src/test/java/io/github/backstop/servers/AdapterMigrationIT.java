@@ -92,7 +92,7 @@ class AdapterMigrationIT {
                 .replace("relay.jar\"/>", "relay.jar\">" + visibility + "</application>");
         String output = migrate(site.write(old, "old/server.xml"), new Archive().classes("", VendorBean.class));
         assertThat(site.directory().resolve(output + "report.txt")).content()
-                .contains("give the resourceAdapter " + visibility);
+                .contains("Give the resourceAdapter " + visibility);
         site.write(Files.readString(site.directory().resolve(output + "edited/server.xml"))
                 .replace("</resourceAdapter>", visibility + "</resourceAdapter>"), Liberty.SERVER + "server.xml");
         site.move("relay.jar", Liberty.SERVER + "apps/relay.jar");

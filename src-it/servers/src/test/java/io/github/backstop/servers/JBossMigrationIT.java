@@ -181,7 +181,7 @@ class JBossMigrationIT {
 
     private void migrateAndEdit() throws Exception {
         assertThat(migrate(forwardWar(OLD_WEB_XML), "--ear=" + byNameJar("name"))).doesNotContain("runs on Payara")
-                .contains("raise that to 3.0", "write lookup in place of name");
+                .contains("Raise that to 3.0", "Write lookup in place of name");
 
         Path shop = new Archive().classes("WEB-INF/classes/", Refunds.class, Older.class, PrintingListener.class)
                 .libraries("WEB-INF/lib/", JmsTemplate.class, ApplicationContext.class, BeanFactory.class,

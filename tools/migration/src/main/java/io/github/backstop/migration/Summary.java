@@ -68,7 +68,7 @@ final class Summary {
             print(out, new JSONObject().put("servers", servers).toString());
         } else if (servers.isEmpty()) {
             print(out, "BSTP0521I cell: no server has a listener port, a message-driven bean or a messaging "
-                    + "resource; nothing is written");
+                    + "resource. Nothing is written");
         }
     }
 

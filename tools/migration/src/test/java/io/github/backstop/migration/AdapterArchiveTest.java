@@ -204,7 +204,7 @@ class AdapterArchiveTest {
             String report = input.migrate(jar(style, IBM, properties));
 
             assertThat(input.runsOn()).as(report).contains("Payara", "WildFly");
-            assertThat(report).doesNotContain("write its value");
+            assertThat(report).doesNotContainIgnoringCase("write its value");
             assertThat(input.written("payara.sh") + input.converted("a.jar", "META-INF/glassfish-ejb-jar.xml")
                     + input.converted("a.jar", "META-INF/jboss-ejb3.xml")).doesNotContain("$_{");
         }

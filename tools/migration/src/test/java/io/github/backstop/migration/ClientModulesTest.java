@@ -75,7 +75,7 @@ class ClientModulesTest {
     @Test
     void eachRemedyClearsTheVerdict() throws IOException {
         assertThat(migrate(MODULE, DESCRIPTOR, UNBOUND))
-                .containsPattern("client.jar, .*\\[orders].*remove .*glassfish-application-client.xml");
+                .containsPattern("client.jar, .*\\[orders].*Remove .*glassfish-application-client.xml");
 
         assertThat(migrate("", DESCRIPTOR, UNBOUND)).doesNotContain("client.jar");
 

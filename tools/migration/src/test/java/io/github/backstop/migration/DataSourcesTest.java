@@ -202,7 +202,7 @@ class DataSourcesTest {
 
     @Test
     void saysWhereToPutAMissingDriver() throws Exception {
-        assertThat(cell(DB2, REFERENCE).migrate()).contains("copy the driver to drivers/db2jcc4.jar");
+        assertThat(cell(DB2, REFERENCE).migrate()).contains("Copy the driver to drivers/db2jcc4.jar");
     }
 
     @Test
@@ -216,7 +216,7 @@ class DataSourcesTest {
         TestCell.Run again = cell.runAgain(cell.profile);
 
         assertThat(again.exit()).as(again.out() + again.err()).isZero();
-        assertThat(again.out()).doesNotContain("copy the driver", "copy it to drivers");
+        assertThat(again.out()).doesNotContain("Copy the driver", "Copy it to drivers");
         assertThat(driver).hasContent("driver");
     }
 

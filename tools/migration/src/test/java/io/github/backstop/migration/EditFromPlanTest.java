@@ -87,7 +87,7 @@ class EditFromPlanTest {
     @Test
     void oneEnvironmentsLimitIsNotWrittenForAll() throws Exception {
         assertThat(migrate("server.xml", SERVER.formatted("maxEndpoints='${n}'", "",
-                "<variable name='n' defaultValue='3'/>"), Plain.class)).contains("keep maxPoolDepth at or below it");
+                "<variable name='n' defaultValue='3'/>"), Plain.class)).contains("Keep maxPoolDepth at or below it");
         assertThat(sessions(input.written("edited/server.xml"))).isEqualTo("maxPoolDepth=10");
     }
 
@@ -130,7 +130,7 @@ class EditFromPlanTest {
         "'' | must show IBM MQ's classes to orders.jar",
         "<application location='orders.jar' classloaderRef='all'/> | must show IBM MQ's classes to orders.jar",
         "<application location='orders.jar'><classloader apiTypeVisibility='+third-party'/></application> "
-                + "| give the resourceAdapter <classloader apiTypeVisibility=\"+third-party\"/>"})
+                + "| Give the resourceAdapter <classloader apiTypeVisibility=\"+third-party\"/>"})
     void whatTheEditCannotDoForItIsAFinding(String elements, String finding) throws Exception {
         assertThat(migrateWithIbmsClasses(elements)).contains("BSTP2417W", finding);
     }

@@ -32,17 +32,17 @@ class JBossHabitsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"javax.jms.Queue, name=@, write lookup in place of name",
-        "javax.jms.ConnectionFactory, name=@, write lookup in place of name",
-        "javax.sql.DataSource, name=@, write lookup in place of name",
-        "javax.jms.Queue, name=@ lookup=jms/other, name it", "javax.jms.Queue, name=@ mappedName=@, name it",
-        "java.lang.String, name=@, look up the new", "javax.transaction.TransactionManager, lookup=@, use the new",
-        "javax.transaction.TransactionManager, mappedName=@, use the new"})
+    @CsvSource({"javax.jms.Queue, name=@, Write lookup in place of name",
+        "javax.jms.ConnectionFactory, name=@, Write lookup in place of name",
+        "javax.sql.DataSource, name=@, Write lookup in place of name",
+        "javax.jms.Queue, name=@ lookup=jms/other, Name it", "javax.jms.Queue, name=@ mappedName=@, Name it",
+        "java.lang.String, name=@, Look up the new", "javax.transaction.TransactionManager, lookup=@, Use the new",
+        "javax.transaction.TransactionManager, mappedName=@, Use the new"})
     void aResourceWithWildFlysNameNeedsAnEditElsewhere(String type, String members, String remedy) throws IOException {
         for (String name : List.of("java:jboss/jms/out", "java:/jms/out", "java:jms/out")) {
             input.migrate(injecting(type, members.replace("@", name)));
             assertThat(input.findings()).contains("on Payara and Liberty, "
-                    + "application a.war has a @Resource with " + name + ", a name that only WildFly can have; "
+                    + "application a.war has a @Resource with " + name + ", a name that only WildFly can have. "
                     + remedy);
             assertThat(input.results()).startsWith("CANNOT_START").endsWith("CANNOT_START");
         }

@@ -109,7 +109,7 @@ class LibertyInputTest {
         assertThat(report).contains("has odd=1", "has odder=2", "[keyStore, dataSource, httpEndpoint]");
         assertThat(input.written("liberty-server.xml")).contains("httpPort=\"9081\"",
                 "userName=\"app\" password=\"${env.MQ_MQ_PASSWORD}\"", "URL=\"${env.PROPERTIES_URL}\"");
-        assertThat(input.written("secrets.env")).contains("; only for Liberty\nPROPERTIES_URL=\n")
+        assertThat(input.written("secrets.env")).contains(". Only for Liberty\nPROPERTIES_URL=\n")
                 .doesNotContain("Liberty\nMQ_MQ_PASSWORD=");
         for (String file : List.of("report.txt", "liberty-server.xml", "wildfly.cli", "secrets.env")) {
             assertThat(input.written(file)).doesNotContain("hunter");
@@ -145,7 +145,7 @@ class LibertyInputTest {
         "mq.props | ResourceType=MQQueue | properties file.*backupConfig",
         ".bindings | Q/RefAddr/0/Type=VER | stand-alone JMS client",
         "server.xml | <Server/> | pass the profile's directory",
-        "domain.xml | <domain><configs/></domain> | domain.xml is not read; pass the application's archive",
+        "domain.xml | <domain><configs/></domain> | domain.xml is not read. Pass the application's archive",
         "server.xml | <server/> | no resource of IBM MQ's adapter",
         "a.cli | '' | the file is empty",
         "a.cli | /subsystem=logging:read-resource | does not add IBM MQ's resource adapter",

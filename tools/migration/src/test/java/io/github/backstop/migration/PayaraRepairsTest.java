@@ -125,7 +125,7 @@ class PayaraRepairsTest {
         assertThat(input.converted("shop.ear", "lib/units.jar", file)).contains(">" + name + "<");
         assertThat(input.converted("shop.ear", "lib/units.jar", file + ".original").isEmpty())
                 .isEqualTo(old.equals(name));
-        assertThat(report.contains("needs the resource " + name + ";")).isEqualTo(!name.startsWith("java:"));
+        assertThat(report.contains("needs the resource " + name + ". ")).isEqualTo(!name.startsWith("java:"));
     }
 
     @Test

@@ -105,7 +105,7 @@ class ProductionProfileTest {
     void anotherNameIsRefused() throws Exception {
         TestCell cell = new TestCell(directory);
 
-        assertThat(cell.run(cell.profile, "--profile=prod").err()).contains("there is only production");
+        assertThat(cell.run(cell.profile, "--profile=prod").err()).contains("There is only production");
         assertThat(cell.output).doesNotExist();
     }
 }

@@ -182,7 +182,7 @@ class QueueManagerScriptTest {
         subscribe("prices", "Durable");
         apply(PROFILE);
 
-        assertThat(cell.written("report.txt")).containsSubsequence("BSTP0507W", "stop the publishers",
+        assertThat(cell.written("report.txt")).containsSubsequence("BSTP0507W", "Stop the publishers",
                 "queue-work", "empty", "DELETE SUB", "start the publishers");
     }
 

@@ -59,6 +59,6 @@ class ReleasedSecretsTest {
 
         assertThat(file).hasBinaryContent(saved);
         assertThat(run.exit()).isOne();
-        assertThat(run.err()).contains("secrets.env", "save it as UTF-8");
+        assertThat(run.err()).contains("secrets.env", "Save it as UTF-8");
     }
 }

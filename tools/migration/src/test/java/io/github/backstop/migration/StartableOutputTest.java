@@ -153,6 +153,6 @@ class StartableOutputTest {
     void anObsoleteCipherIsAFinding(String suite, boolean obsolete) throws IOException {
         String report = new TestCell(directory).factory("sslCipherSuite='" + suite + "'", "").migrate();
 
-        assertThat(report.contains("give the channel a newer CipherSpec")).isEqualTo(obsolete);
+        assertThat(report.contains("Give the channel a newer CipherSpec")).isEqualTo(obsolete);
     }
 }

@@ -134,7 +134,7 @@ class UnsettledMessagingTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"first failure (maximumRetries=0 or maxSequentialDeliveryFailures=0)",
-        "besides ports and references", "clientId of its old", "Liberty: see BSTP2410W", "name each bean"})
+        "besides ports and references", "clientId of its old", "Liberty: see BSTP2410W", "Name each bean"})
     @Tag("slow")
     void theReportSaysWhatIsLeftToDo(String text) throws Exception {
         assertThat(migrate(Order.class, "META-INF/jboss-ejb3.xml", ejbJar("*", "messageSelector=a = 1"), EJB_JAR,

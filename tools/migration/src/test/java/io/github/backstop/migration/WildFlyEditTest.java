@@ -75,10 +75,10 @@ class WildFlyEditTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            XATransaction          | NoTransaction                         | give it XATransaction
-            XATransaction          | LocalTransaction                      | give it XATransaction
-            b, recovery-username=r | b                                     | give it recovery-username
-            b, recovery-username=r | b,recovery-username=r,no-recovery=true | remove its no-recovery""")
+            XATransaction          | NoTransaction                         | Give it XATransaction
+            XATransaction          | LocalTransaction                      | Give it XATransaction
+            b, recovery-username=r | b                                     | Give it recovery-username
+            b, recovery-username=r | b,recovery-username=r,no-recovery=true | Remove its no-recovery""")
     void filesThatWildFlyCouldNotRecoverAreNotWritten(String old, String changed, String remedy) throws Exception {
         input.migrate(input.write("mq.cli", cli(SCRIPT)));
         assertThat(input.output("edited")).exists();
@@ -164,7 +164,7 @@ class WildFlyEditTest {
     @Test
     void ofTwoDefaultsNeitherIsChosen() throws Exception {
         assertThat(migrate(property("a", "hostName", "${env.H:a}") + property("b", "hostName", "${env.H:b}")))
-                .contains("it was a, its default and b, its default");
+                .contains("It was a, its default and b, its default");
         assertThat(input.written("secrets.env")).contains("\nH=\n");
     }
 

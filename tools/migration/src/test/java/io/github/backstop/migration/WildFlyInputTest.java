@@ -101,7 +101,7 @@ class WildFlyInputTest {
         TestInput input = new TestInput(directory);
         String report = input.migrate(input.write(name, contents), "--ear", beans(input, "mq.rar"));
 
-        assertThat(report).contains("has odd=1", "has flush-strategy=EntirePool", "which is not carried over; keep it")
+        assertThat(report).contains("has odd=1", "has flush-strategy=EntirePool", "which is not carried over. Keep it")
                 .doesNotContain("hunter2", "removed");
         assertThat(input.written("liberty-server.xml")).contains("connectionNameList=\"a(1414),b(1414)\"",
                 "channel=\"${env.CHANNEL}\"", "maxPoolSize=\"30\"", "queueManager=\"${env.QM}\"",

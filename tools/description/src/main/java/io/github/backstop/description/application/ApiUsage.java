@@ -46,12 +46,12 @@ public final class ApiUsage {
             + "(<description.{0,2000}?</description>\\s*)?<role-name|<exclude-list", Pattern.DOTALL);
     /** What Java EE 8 had and Jakarta EE 10 has not, with what replaces it. */
     private static final Map<String, String> REMOVED = new TreeMap<>(Map.of(
-            "faces\\.bean\\..*", "the managed beans of Faces; use CDI's @Named",
-            "faces\\.el\\..*", "the expression language of Faces 1.1; use jakarta.el",
+            "faces\\.bean\\..*", "the managed beans of Faces. Use CDI's @Named",
+            "faces\\.el\\..*", "the expression language of Faces 1.1. Use jakarta.el",
             "servlet\\.(SingleThreadModel|http\\.Http(SessionContext|Utils))", "a deprecated class of the Servlet "
-                    + "API; do without it",
-            "enterprise\\.inject\\.New", "CDI's @New; use a @Dependent bean",
-            "management\\.j2ee\\..*|enterprise\\.deploy\\..*", "the management or deployment API of J2EE; use JMX"));
+                    + "API. Do without it",
+            "enterprise\\.inject\\.New", "CDI's @New. Use a @Dependent bean",
+            "management\\.j2ee\\..*|enterprise\\.deploy\\..*", "the management or deployment API of J2EE. Use JMX"));
 
     private static final Pattern RECEIVING = Pattern.compile("create\\w{0,13}(Consumer|Receiver|Browser|Subscriber)"
             + "|springframework[./]jms[./]");
@@ -192,14 +192,14 @@ public final class ApiUsage {
             }
         });
         List<Change> changes = new ArrayList<>();
-        nowhere.forEach((file, names) -> changes.add(new Change(file, "uses " + names + ", which no new server has; "
-                + "replace that with standard APIs")));
+        nowhere.forEach((file, names) -> changes.add(new Change(file, "uses " + names + ", which no new server has. "
+                + "Replace that with standard APIs")));
         elsewhere.forEach((file, names) -> changes.add(new Change(others, file, "uses " + names + ", which another "
-                + "kind of server does not have; replace that with standard APIs")));
+                + "kind of server does not have. Replace that with standard APIs")));
         libertyOnly.forEach((file, names) -> changes.add(new Change(TargetServer.LIBERTY.others(), file, "uses " + names
-                + ", which needs WebSphere or Liberty; use Jakarta's API, or Spring's JtaTransactionManager")));
+                + ", which needs WebSphere or Liberty. Use Jakarta's API, or Spring's JtaTransactionManager")));
         uses(JAX_RPC).ifPresent(file -> changes.add(new Change(others, file,
-                "uses JAX-RPC or JAXR, which the new servers do not have; move to JAX-WS")));
+                "uses JAX-RPC or JAXR, which the new servers do not have. Move to JAX-WS")));
         return changes.stream().map(Change::whenCalled).toList();
     }
 }

@@ -29,7 +29,7 @@ public final class ApplicationBeans {
             bean.attributedClasses().filter(type -> bean.managesTransactions() && needed.contains(type.file()))
                     .forEach(type -> changes.add(new Change(Set.of(TargetServer.PAYARA), type.file(), "has a "
                             + "@TransactionAttribute, which Payara refuses for " + name + ", a bean that manages its "
-                            + "own transactions; move it to the other beans that use this class")));
+                            + "own transactions. Move it to the other beans that use this class")));
             bean.hierarchy().stream().findFirst().ifPresent(type -> {
                 bean.payaraName(classes).ifPresent(global ->
                         remote.add(new RemoteBean(name, type.file(), ClassFile.oneLine(global))));
@@ -46,7 +46,7 @@ public final class ApplicationBeans {
         classes.environmentUserInConstructor(module, type.name()).ifPresent(user -> changes.add(
                 new Change(Set.of(TargetServer.WILDFLY), type.file(), "looks up java:comp/env in its constructor"
                         + (user.equals(type) ? "" : " (through " + ClassFile.oneLine(user.name()) + ")")
-                        + ", which WildFly also calls without that context; move the lookup to ejbCreate or a "
+                        + ", which WildFly also calls without that context. Move the lookup to ejbCreate or a "
                         + "@PostConstruct method")));
     }
 

@@ -158,9 +158,9 @@ public final class ArchiveContents {
         largeDataFiles.forEach((file, entry) -> {
             if (unconverted.contains(entry)) {
                 warnings.put(file, "has a file that is too large to convert or search whole, so each entry named "
-                        + ClassFile.oneLine(entry) + " is copied unchanged; if it names javax packages, rename them");
+                        + ClassFile.oneLine(entry) + " is copied unchanged. If it names javax packages, rename them");
             } else if (isRead(entry) && !ApiUsage.isFramework(entry)) {
-                warnings.put(file, "has a file that is too large to search whole; check it for WebSphere's APIs");
+                warnings.put(file, "has a file that is too large to search whole. Check it for WebSphere's APIs");
             }
         });
         return warnings;
@@ -171,7 +171,7 @@ public final class ArchiveContents {
     }
 
     private void unreadable(Path file, IOException e) {
-        changes.add(new Change(file, "cannot be read: " + e.getMessage() + "; correct it"));
+        changes.add(new Change(file, "cannot be read: " + e.getMessage() + ". Correct it"));
     }
 
     /** Notes a class that may be a part of a bean. */
@@ -207,7 +207,7 @@ public final class ArchiveContents {
             descriptors.add(new Descriptor(prefix, path, file, root, new ArrayList<>(DescriptorRepair.apply(root))));
             DescriptorRepair.invalidUrlPatterns(root).forEach(pattern -> changes.add(new Change(
                     Set.of(TargetServer.PAYARA), file, "has the url-pattern " + ClassFile.oneLine(pattern)
-                            + ", which Payara refuses; match a path or an extension, not both")));
+                            + ", which Payara refuses. Match a path or an extension, not both")));
         } else if (entry.matches("(META|WEB)-INF/beans\\.xml")) {
             discoveryMode(file, path, bytes);
         } else if (entry.endsWith("META-INF/persistence.xml")) {
@@ -334,7 +334,7 @@ public final class ArchiveContents {
         overridden.addAll(undeclared);
         undeclared.forEach(entry -> changes.add(new Change(
                 TargetServer.LIBERTY.others(), entry.file(), "binds the env-entry " + entry.name() + ", which only "
-                + "Liberty reads there; declare it with its value in ejb-jar.xml or web.xml").whenCalled()));
+                + "Liberty reads there. Declare it with its value in ejb-jar.xml or web.xml").whenCalled()));
     }
 
     /** Returns whether the archive's descriptors lack an entry's value. */
@@ -412,7 +412,7 @@ public final class ArchiveContents {
         String old = Objects.requireNonNullElse(manifest.getMainAttributes().getValue("Dependencies"), "");
         if (needsMqClient() || IBM_MODULE.matcher(old).find()) {
             all.add(new Repair(MANIFEST, apis.usesMqClient().orElse(Path.of(MANIFEST)), manifest(old),
-                    "uses IBM MQ's classes; they come from the adapter now"
+                    "uses IBM MQ's classes. They come from the adapter now"
                             + (namespace == Namespace.JAKARTA ? ", in their Jakarta packages" : "")));
         } else if (!defined.inApplication().isEmpty()) {
             all.add(new Repair(MANIFEST, Path.of(MANIFEST), manifest(old),
@@ -474,11 +474,11 @@ public final class ArchiveContents {
         all.addAll(skippedBeans.changes());
         mqClients.forEach((prefix, file) -> {
             if (!isRemovable(prefix)) {
-                all.add(new Change(file, "has IBM MQ's client mixed with other classes; build it without the client"));
+                all.add(new Change(file, "has IBM MQ's client mixed with other classes. Build it without the client"));
             }
         });
         if (namespace == Namespace.JAVAX) {
-            apis.uses(Namespace.JAKARTA).ifPresent(file -> all.add(new Change(file, "uses jakarta.*; take that edition "
+            apis.uses(Namespace.JAKARTA).ifPresent(file -> all.add(new Change(file, "uses jakarta.*. Take that edition "
                     + "(edition: jakarta, or --target jakarta)")));
         } else {
             all.addAll(jakartaChanges);

@@ -139,7 +139,7 @@ public final class ClassFile {
                 "ejb/(MessageDriven|Stateless|Stateful|Singleton)");
         if (Stream.of("MessageDriven", "Stateless", "Stateful", "Singleton")
                 .filter(kind -> find(type.getAnnotationEntries(), "ejb/" + kind).isPresent()).count() > 1) {
-            changes.add(new Change(shown, "is annotated as several kinds of bean; keep one annotation"));
+            changes.add(new Change(shown, "is annotated as several kinds of bean. Keep one annotation"));
         }
         return new Declarations(shown, type.getClassName(), type.getSuperclassName(),
                 listener.isPresent() ? "message-driven" : bean.isPresent() ? "session" : "",
@@ -178,7 +178,7 @@ public final class ClassFile {
         if (BUILT_IN.matcher(product).matches() && find(annotations, "enterprise/inject/Produces").isPresent()
                 && Stream.of(annotations).allMatch(one -> one.getAnnotationType().matches("L(javax?|jakarta)/.*"))) {
             jakartaChanges.add(new Change(shown, "produces the " + product.replaceFirst(".*\\.", "") + ", which is "
-                    + "ambiguous beside that of Jakarta Faces 4; remove the producer"));
+                    + "ambiguous beside that of Jakarta Faces 4. Remove the producer"));
         }
     }
 
@@ -188,10 +188,10 @@ public final class ClassFile {
                 .forEach(one -> resource(one, member, memberType));
         find(annotations, "ejb/EJB").map(one -> text(one, "lookup")).filter(JndiNames::isGlobal).ifPresent(name ->
                 changes.add(new Change(TargetServer.LIBERTY.others(), shown, "looks up a bean by WebSphere's name "
-                        + name + "; use its java:global name")));
+                        + name + ". Use its java:global name")));
         if (Stream.concat(find(annotations, "ejb/Schedule").stream(), find(annotations, "ejb/Schedules").stream()
                 .flatMap(all -> nested(all, "value"))).anyMatch(one -> !text(one, "persistent").equals("false"))) {
-            changes.add(new Change(Set.of(TargetServer.LIBERTY), shown, "has a persistent timer; set persistent=false, "
+            changes.add(new Change(Set.of(TargetServer.LIBERTY), shown, "has a persistent timer. Set persistent=false, "
                     + "or add Liberty's persistent timer feature and a DefaultDataSource").onServer());
         }
         Stream.concat(repeated(annotations, "jms/JMSConnectionFactoryDefinition"),

@@ -96,7 +96,7 @@ public final class ClientModules {
                 references.add(XmlDocuments.parse(new ByteArrayInputStream(descriptor.bytes())));
             } catch (IOException e) {
                 return List.of(new Change(PAYARA, descriptor.file(), "cannot be read: " + e.getMessage()
-                        + "; correct it"));
+                        + ". Correct it"));
             }
             files.add(descriptor.file());
         }
@@ -110,7 +110,7 @@ public final class ClientModules {
             return List.of();
         }
         return List.of(new Change(PAYARA, files.get(0), ClassFile.oneLine("has the application client " + module
-                + ", whose references " + unbound + " Payara cannot resolve; remove that module from the EAR, or bind "
+                + ", whose references " + unbound + " Payara cannot resolve. Remove that module from the EAR, or bind "
                 + "them to the server's resources in its META-INF/glassfish-application-client.xml")));
     }
 }

@@ -75,7 +75,7 @@ final class DatabaseSignOn {
     List<Change> changes() {
         return notRepaired.stream().filter(any -> withoutUser || !withUser).map(file -> new Change(
                 Set.of(TargetServer.PAYARA), file, "signs on to a data source itself, and Payara then refuses "
-                        + "getConnection() without a user; use container sign-on wherever the code names none")
+                        + "getConnection() without a user. Use container sign-on wherever the code names none")
                         .whenCalled())
                 .toList();
     }

@@ -62,7 +62,7 @@ final class DeclaredClasses {
         boolean own = absent.contains(component.className());
         Change change = new Change(servers, files.get(component), ClassFile.oneLine("needs " + absent
                 + (own ? "" : " to deploy " + component.className()) + ", and neither the archive nor the new server "
-                + "has that; add the library, or change the declaration"));
+                + "has that. Add the library, or change the declaration"));
         return own && beanClasses.contains(component.className()) ? change : change.onServer();
     }
 }

@@ -31,7 +31,7 @@ public final class DefinedResources {
 
     /** @param level the setting that gives it another transaction level than XA, or an empty string */
     static Change notCarriedOver(Path file, String name, String level) {
-        return new Change(file, "defines a JMS resource of its own, " + name + ", which is not carried over; remove "
+        return new Change(file, "defines a JMS resource of its own, " + name + ", which is not carried over. Remove "
                 + "the definition, use a name of the server such as jms/name"
                 + (level.isEmpty() ? "" : ". It has " + level + ", so give the new pool that level")).whenCalled();
     }
@@ -95,7 +95,7 @@ public final class DefinedResources {
     private void report(DestinationDefinition definition, String reason) {
         reported.add(definition.name());
         changes.add(new Change(definition.file(), "defines the destination " + definition.name() + ", which is not "
-                + "carried over, because " + reason + "; change the definition as "
+                + "carried over, because " + reason + ". Change the definition as "
                 + "docs/reference/existing-applications.md describes").whenCalled());
     }
 

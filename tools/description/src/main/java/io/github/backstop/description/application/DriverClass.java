@@ -67,7 +67,7 @@ public final class DriverClass {
                 || (xa && XaWrapper.of(className, server).equals(Optional.of(XaWrapper.ANY))))
                 .collect(Collectors.toSet());
         return properties.stream().filter(name -> read && !isKnownToHave(name)).map(name -> new Change(refusing, file,
-                "gives " + jndiName + " the property " + name + ", which its driver lacks; remove it").whenCalled())
+                "gives " + jndiName + " the property " + name + ", which its driver lacks. Remove it").whenCalled())
                 .toList();
     }
 }

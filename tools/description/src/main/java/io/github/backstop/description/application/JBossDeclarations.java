@@ -30,22 +30,22 @@ public record JBossDeclarations(String olderAdapter, boolean olderPool, List<Cha
      */
     static Optional<Change> edit(Path file, String name, String target, boolean followed, boolean injected) {
         if (!followed && JndiNames.isOfWildFly(target)) {
-            return change(file, target, "use the new server's name for that resource");
+            return change(file, target, "Use the new server's name for that resource");
         }
         if (!JndiNames.isOfWildFly(name)) {
             return Optional.empty();
         }
         if (!injected || !target.isEmpty()) {
-            return change(file, name, "name it " + JndiNames.plain(name));
+            return change(file, name, "Name it " + JndiNames.plain(name));
         }
         if (followed) {
-            return change(file, name, "write lookup in place of name");
+            return change(file, name, "Write lookup in place of name");
         }
-        return change(file, name, "look up the new server's name for that resource");
+        return change(file, name, "Look up the new server's name for that resource");
     }
 
     private static Optional<Change> change(Path file, String name, String remedy) {
         return Optional.of(new Change(TargetServer.WILDFLY.others(), file, "has a @Resource with " + name
-                + ", a name that only WildFly can have; " + remedy));
+                + ", a name that only WildFly can have. " + remedy));
     }
 }

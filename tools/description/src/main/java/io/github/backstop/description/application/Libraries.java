@@ -110,7 +110,7 @@ final class Libraries {
                 .map(name -> new Change(servers.stream().filter(server -> !name.startsWith(
                         server == TargetServer.WILDFLY ? "org.hibernate." : "org.eclipse.persistence."))
                         .collect(Collectors.toSet()), persistenceProviders.get(name), "names the provider "
-                        + ClassFile.oneLine(name) + ", which the new server does not have; remove that line, or add "
+                        + ClassFile.oneLine(name) + ", which the new server does not have. Remove that line, or add "
                         + "the provider").onServer())
                 .filter(change -> !change.servers().isEmpty());
     }
@@ -155,7 +155,7 @@ final class Libraries {
             }
         }));
         return Stream.concat(missing.entrySet().stream().map(one -> new Change(one.getKey().lacking(),
-                one.getKey().file(), "uses the packages " + one.getValue() + ", which the archive does not have; add "
+                one.getKey().file(), "uses the packages " + one.getValue() + ", which the archive does not have. Add "
                         + "their library to it, or to the new server").whenCalled()),
                 missingProviders(servers)).toList();
     }

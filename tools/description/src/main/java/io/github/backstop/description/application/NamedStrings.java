@@ -98,12 +98,12 @@ public final class NamedStrings {
     public static Optional<Change> change(String text, Path file, Set<String> beanNames) {
         if (ALSO_LIBERTY.matcher(text).matches() || beanNames.contains(text)) {
             return Optional.of(new Change(TargetServer.LIBERTY.others(), file, "names " + text + ", which only "
-                    + "WebSphere and Liberty bind; use a java:global name for a bean, or the standard java:comp name"));
+                    + "WebSphere and Liberty bind. Use a java:global name for a bean, or the standard java:comp name"));
         } else if (WEBSPHERE.matcher(text).matches()) {
-            return Optional.of(new Change(file, "names " + text + " of WebSphere's name space; bind that name on the "
+            return Optional.of(new Change(file, "names " + text + " of WebSphere's name space. Bind that name on the "
                     + "new server"));
         }
-        return Optional.of(new Change(file, "names " + text + " of IBM's JDK 8; use the JVM's default algorithm or "
+        return Optional.of(new Change(file, "names " + text + " of IBM's JDK 8. Use the JVM's default algorithm or "
                 + "provider")).filter(any -> IBM_JDK.matcher(text).matches());
     }
 }

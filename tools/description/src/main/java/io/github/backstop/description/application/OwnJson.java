@@ -50,7 +50,7 @@ public final class OwnJson {
             int web = path.indexOf("WEB-INF/");
             if (!preferOwnClasses.contains(web < 0 ? "" : path.substring(0, web))) {
                 changes.add(new Change(Set.of(TargetServer.PAYARA), archive, "has its own org.json, but gets the "
-                        + "adapter's version; to keep yours, " + step(path)).whenCalled());
+                        + "adapter's version. To keep yours, " + step(path)).whenCalled());
             }
         });
         return changes;

@@ -35,7 +35,7 @@ public record PersistenceUnit(Path file, String name, String provider, List<Stri
     public String providerChange(Origin origin) {
         return ClassFile.oneLine("has the persistence unit " + name + ", which ran on " + oldProvider(origin)
                 + ". Payara and Liberty have EclipseLink, whose shared cache is on by default, and WildFly has "
-                + "Hibernate; test the mappings, queries and locks on the new provider"
+                + "Hibernate. Test the mappings, queries and locks on the new provider"
                 + lost("(open|ws)jpa", "on EclipseLink and Hibernate") + lost("eclipselink", "on Hibernate")
                 + lost("hibernate", "on EclipseLink"));
     }

@@ -7,7 +7,7 @@ public final class PostgresAdvice {
     public static final String BACKSTOP_CLASS = "io.github.backstop.postgresql.BackstopXADataSource";
     /** Follows the subject of a finding. */
     public static final String TEXT = "uses PostgreSQL's own XA data source, with which a database stop during a "
-            + "commit can lose a row; name " + BACKSTOP_CLASS + " instead, and put backstop-postgresql.jar beside "
+            + "commit can lose a row. Name " + BACKSTOP_CLASS + " instead, and put backstop-postgresql.jar beside "
             + "the driver (libraries/postgresql/README.md)";
 
     private PostgresAdvice() { }

@@ -44,8 +44,8 @@ public final class SkippedBeans {
     public void checkUnread(Map<String, List<String>> bound, Origin.Type origin) {
         for (Unread one : unread) {
             if (!isBound(one, bound)) {
-                String reason = one.module().isEmpty() ? "it is in no packed module; pack it into an EJB jar"
-                        : "it is in a library, and in a framework's package; move it to the module's own classes";
+                String reason = one.module().isEmpty() ? "it is in no packed module. Pack it into an EJB jar"
+                        : "it is in a library, and in a framework's package. Move it to the module's own classes";
                 add(noPort(one.type(), reason).whenCalled(), origin != Origin.Type.CELL);
             }
         }
@@ -79,7 +79,7 @@ public final class SkippedBeans {
     /** JBoss reads the annotations of all beans beside such a file, also of those that a descriptor declares. */
     private void hiddenByWebXml(Declarations type) {
         Change change = new Change(type.file(), "has the " + type.beanType() + " bean " + name(type) + ", whose "
-                + "annotations are not carried over, because web.xml has no version of 2.5 or later; raise that to "
+                + "annotations are not carried over, because web.xml has no version of 2.5 or later. Raise that to "
                 + "3.0, or remove the class if it never ran");
         changes.add(type.isMessageDriven() ? change : change.whenCalled());
     }
@@ -93,10 +93,10 @@ public final class SkippedBeans {
         } else if (annotations == Annotations.OLD_EJB_JAR) {
             notes.add(noPort(type, "ejb-jar.xml is older than version 3.0 and does not name that class"));
         } else if (annotations == Annotations.EJB_JAR_WITHOUT_VERSION) {
-            add(noPort(type, "ejb-jar.xml has no version; if the bean is to run, give it version 3.0").whenCalled(),
+            add(noPort(type, "ejb-jar.xml has no version. If the bean is to run, give it version 3.0").whenCalled(),
                     origin.mayBeJBoss());
         } else if (!owner.equals(type.name())) {
-            add(noPort(type, ClassFile.oneLine(owner) + " also has the bean name " + type.beanName() + "; give each "
+            add(noPort(type, ClassFile.oneLine(owner) + " also has the bean name " + type.beanName() + ". Give each "
                     + "a name of its own").whenCalled(), origin != Origin.Type.CELL);
         }
     }

@@ -57,7 +57,7 @@ public final class UnreadFiles {
     void entry(Path archive, String entry) {
         if (entry.endsWith(".rar") && entry.matches("(?i).*(jms|mq|artemis).*")) {
             changes.add(new Change(archive.resolve(entry), "has a messaging adapter of its own, whose resources are "
-                    + "not carried over; if Backstop replaces it, remove it").whenCalled());
+                    + "not carried over. If Backstop replaces it, remove it").whenCalled());
         }
     }
 
@@ -68,7 +68,7 @@ public final class UnreadFiles {
             addDefinitions(file, bytes);
         }
         if (entry.matches(".*/(application|web-fragment)\\.xml") && REFERENCE.matcher(text).find()) {
-            changes.add(new Change(file, "declares a JMS reference that gets no binding; declare it in web.xml or "
+            changes.add(new Change(file, "declares a JMS reference that gets no binding. Declare it in web.xml or "
                     + "ejb-jar.xml").whenCalled());
         }
         if (ABOUT_BEANS.matcher(entry + text).find()) {
@@ -108,7 +108,7 @@ public final class UnreadFiles {
         return alternatives.stream()
                 .filter(one -> modules.contains(one.module()) || !withoutMessaging.contains(one.entry()))
                 .map(one -> new Change(one.namedIn(), ClassFile.oneLine("has the alt-dd " + one.entry() + " for "
-                        + one.module()) + ", which is not read; make it the module's own descriptor")
+                        + one.module()) + ", which is not read. Make it the module's own descriptor")
                         .whenCalled()).toList();
     }
 
@@ -125,8 +125,8 @@ public final class UnreadFiles {
     }
 
     private static Change definitions(Path file) {
-        return new Change(file, "defines messaging resources, which are not carried over and may hide the server's; "
-                + "give their settings to Backstop's resources, and remove them here").whenCalled();
+        return new Change(file, "defines messaging resources, which are not carried over and may hide the server's. "
+                + "Give their settings to Backstop's resources, and remove them here").whenCalled();
     }
 
     private static String text(String name, byte[] bytes) {
@@ -143,7 +143,7 @@ public final class UnreadFiles {
         files.forEach((file, texts) -> {
             List<String> named = names.stream().distinct().filter(texts::contains).toList();
             if (!named.isEmpty()) {
-                found.add(new Change(file, "has a descriptor for " + named + " that is not read; move its settings to "
+                found.add(new Change(file, "has a descriptor for " + named + " that is not read. Move its settings to "
                         + "the module's ejb-jar.xml or web.xml, remove it").whenCalled());
             }
         });

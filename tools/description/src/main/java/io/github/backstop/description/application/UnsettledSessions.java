@@ -44,7 +44,7 @@ final class UnsettledSessions {
         boolean inContainerTransaction = ENTERPRISE_BEAN.matcher(text).find() && !NO_TRANSACTION.matcher(text).find();
         if (!inContainerTransaction && asksToSettle(entry, bytes) && !MethodCalls.anyMatch(entry, bytes, SETTLES)) {
             findings.put(file, "creates a transacted or client-acknowledged JMS session, and neither commits nor "
-                    + "acknowledges. The new factories then undo what it sends and receives; if it runs outside a "
+                    + "acknowledges. The new factories then undo what it sends and receives. If it runs outside a "
                     + "global transaction, create the session with transacted=false and AUTO_ACKNOWLEDGE");
         }
     }

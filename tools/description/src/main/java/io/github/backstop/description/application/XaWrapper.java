@@ -91,8 +91,8 @@ public enum XaWrapper {
         String servers = Stream.of(TargetServer.values()).filter(server -> of(driver, server).isPresent())
                 .map(TargetServer::toString).collect(Collectors.joining(", "));
         return Optional.of("gets " + className + " on " + servers + ", which has never run against Db2, Oracle or SQL "
-                + "Server" + (driver.startsWith("com.microsoft.") ? "; the cell's driver is copied, and any from "
+                + "Server" + (driver.startsWith("com.microsoft.") ? ". The cell's driver is copied, and any from "
                         + "before mid-2024 can misreport a failover on any server, so update it" : "")
-                + "; give its user the recovery grants in libraries/jdbc/README.md");
+                + ". Give its user the recovery grants in libraries/jdbc/README.md");
     }
 }

@@ -72,7 +72,7 @@ public final class ApplicationReader {
             ModuleFiles inArchive = merged.putIfAbsent(module.getKey(), module.getValue());
             if (inArchive == null && archive != null) {
                 throw new UnreadableInputException(archive.fileName() + ": lacks module " + module.getKey()
-                        + ", which the cell has in " + name + "; pass the installed archive with --ear");
+                        + ", which the cell has in " + name + ". Pass the installed archive with --ear");
             } else if (inArchive != null && !deployment.archiveWins()) {
                 inArchive.descriptors.putAll(module.getValue().descriptors);
             }

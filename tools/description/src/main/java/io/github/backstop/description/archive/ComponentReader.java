@@ -53,7 +53,7 @@ final class ComponentReader {
         String host = webBindings.get("virtual-host", "name") + webBindings.get("virtualHostName");
         if (!host.isEmpty() && !host.equals("default_host")) {
             changes.add(new Change(Set.of(TargetServer.LIBERTY), webBindings.source().file(), "is bound to the virtual "
-                    + "host " + host + "; add a virtualHost with that id, or bind it to default_host").onServer());
+                    + "host " + host + ". Add a virtualHost with that id, or bind it to default_host").onServer());
         }
     }
 
@@ -71,7 +71,7 @@ final class ComponentReader {
         beans.forEach((name, type) -> {
             if (type.equals("entity")) {
                 changes.add(new Change(TargetServer.PAYARA.others(), files.source.file(), "has entity bean " + name
-                        + ", which WildFly and Liberty cannot run; replace it, with Jakarta Persistence for example"));
+                        + ", which WildFly and Liberty cannot run. Replace it, with Jakarta Persistence for example"));
             }
         });
         changes.addAll(references.changes());

@@ -73,7 +73,7 @@ enum KnownElements {
     }
 
     static Change notCarriedOver(XmlElement at, String path, String subject) {
-        return new Change(at.source().file(), "has " + path + " for " + subject + ", which is not carried over; if it "
+        return new Change(at.source().file(), "has " + path + " for " + subject + ", which is not carried over. If it "
                 + "matters, set its equivalent on the new server").whenCalled();
     }
 

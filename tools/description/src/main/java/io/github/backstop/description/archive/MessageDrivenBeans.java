@@ -75,12 +75,12 @@ final class MessageDrivenBeans {
         }
         if (origin.mayBeJBoss()) {
             type.wildFlyAnnotations().forEach(name -> changes.add(new Change(TargetServer.WILDFLY.others(), type.file(),
-                    "has @" + name + ", which only WildFly reads; if it matters, set its equivalent on the port")
+                    "has @" + name + ", which only WildFly reads. If it matters, set its equivalent on the port")
                     .whenCalled()));
         } else if (origin == Origin.Type.CELL
                 && type.activation().values().stream().anyMatch(value -> value.contains("${"))) {
             changes.add(new Change(TargetServer.WILDFLY.others(), type.file(), "has an expression in an activation "
-                    + "property, which is written for WildFly; write its value, or remove the property if the port "
+                    + "property, which is written for WildFly. Write its value, or remove the property if the port "
                     + "has that"));
         }
     }
@@ -91,7 +91,7 @@ final class MessageDrivenBeans {
             bean.adapter = jboss.olderAdapter();
         }
         if (jboss.olderPool()) {
-            change(bean, "has @PoolClass, which no new server reads; if its size matters, as it does for the order of "
+            change(bean, "has @PoolClass, which no new server reads. If its size matters, as it does for the order of "
                     + "messages, set maximumSessions on the port");
         }
     }
@@ -114,7 +114,7 @@ final class MessageDrivenBeans {
             if (!listener.isEmpty() && !listener.endsWith(".jms.MessageListener")) {
                 otherListeners.add(name);
                 change(bean, "has bean " + name + ", which listens to " + listener + " and not to JMS, so it gets no "
-                        + "port; install and bind its own resource adapter on the new server");
+                        + "port. Install and bind its own resource adapter on the new server");
             }
         });
         standard.keySet().removeAll(otherListeners);
@@ -191,7 +191,7 @@ final class MessageDrivenBeans {
                 // the other servers ignore case
                 changes.add(new Change(typed.equalsIgnoreCase(meant.get()) ? Set.of(TargetServer.WILDFLY)
                         : TargetServer.ALL, file, "has " + typed + " in bean " + name + ", but the adapter refuses a "
-                        + "misspelt " + meant.get() + "; rename or remove it"));
+                        + "misspelt " + meant.get() + ". Rename or remove it"));
             }
         });
     }
@@ -202,13 +202,13 @@ final class MessageDrivenBeans {
         if (taken.source.file().endsWith("jboss.xml") && !taken.mappedName.isEmpty()
                 && !isSame(destination, taken.mappedName)) {
             change(taken, "names " + taken.mappedName + " for bean " + name + ", whose own destination " + destination
-                    + " is taken; make them agree");
+                    + " is taken. Make them agree");
         }
         taken.properties.forEach((property, value) -> {
             if (!property.matches(OF_PORT) && !isSame(value, own.properties.getOrDefault(property, value))) {
                 changes.add(new Change(value.matches(DEFAULTS) ? TargetServer.ALL : Set.of(TargetServer.LIBERTY),
                         taken.source.file(), "overrides " + property + " of bean " + name + ", but the new server "
-                        + "would use the value in " + own.files.get(property) + "; change it there").whenCalled());
+                        + "would use the value in " + own.files.get(property) + ". Change it there").whenCalled());
             }
         });
     }
@@ -224,7 +224,7 @@ final class MessageDrivenBeans {
         }
         if (!different.isEmpty()) {
             change(other, "disagrees about " + different + " of bean " + name + " with "
-                    + taken.source.file().getFileName() + ", which is taken; remove the descriptor that the old server "
+                    + taken.source.file().getFileName() + ", which is taken. Remove the descriptor that the old server "
                     + "did not read");
         }
     }
@@ -235,14 +235,14 @@ final class MessageDrivenBeans {
                         .filter(key -> bean.properties.get(key).contains("${") && !key.matches(variables)),
                 Stream.of("max-pool-size").filter(any -> bean.hasUnreadablePoolSize()))
                 .forEach(key -> change(bean, "has an expression in " + key + " of bean " + name + ", which only the "
-                        + "old server could expand; write its value"));
+                        + "old server could expand. Write its value"));
     }
 
     private void reportType(String name, BeanActivation bean, Map<String, String> properties) {
         if (!bean.destinationType.matches("|.*\\.jms\\.Destination")
                 && !isSame(bean.destinationType, properties.getOrDefault(BeanActivation.TYPE, ""))) {
             change(bean, "gives bean " + name + " the message-destination-type " + bean.destinationType
-                    + ", which is not its destinationType; make them agree");
+                    + ", which is not its destinationType. Make them agree");
         }
     }
 
@@ -250,7 +250,7 @@ final class MessageDrivenBeans {
         String adapter = bean.namedAdapter();
         if (!adapter.isEmpty() && !DestinationDefinition.isMqAdapter(adapter)) {
             change(bean, "binds bean " + name + " to the adapter " + adapter + ", which may be another provider's. In "
-                    + "the copy it reads from IBM MQ; move its senders too, or see docs/reference/other-providers.md");
+                    + "the copy it reads from IBM MQ. Move its senders too, or see docs/reference/other-providers.md");
         }
     }
 

@@ -76,7 +76,7 @@ final class ReferenceReader {
         return Stream.concat(Stream.concat(unsupplied.stream(), undecided),
                 withoutBinding.entrySet().stream().map(one -> new Change(
                         one.getValue().source().file(), "has no binding for reference " + one.getKey().get(1)
-                                + "; if it is used, bind it").whenCalled())).toList();
+                                + ". If it is used, bind it").whenCalled())).toList();
     }
 
     /** Reads the names that a server's descriptor gives the references of a bean or a web module. The first wins. */
@@ -87,7 +87,7 @@ final class ReferenceReader {
                 String taken = serverNames.computeIfAbsent(key, any -> mappedName(element));
                 if (!JndiNames.plain(taken).equals(JndiNames.plain(mappedName(element)))) {
                     disagreements.put(key, new Change(element.source().file(), "disagrees about reference " + key.get(1)
-                            + " with another descriptor, whose " + taken + " is taken; remove the descriptor that the "
+                            + " with another descriptor, whose " + taken + " is taken. Remove the descriptor that the "
                             + "old server did not read").whenCalled());
                 }
             });
@@ -111,7 +111,7 @@ final class ReferenceReader {
             ejbJar.descendants("interceptor").flatMap(one -> one.children(type.element()))
                     .map(element -> new Declaration(type, element)).filter(one -> one.javaType().contains(".jms."))
                     .forEach(one -> unsupplied.add(new Change(ejbJar.source().file(), "declares reference " + one.name()
-                            + " for an interceptor, where it is not checked; declare it for the bean").whenCalled()));
+                            + " for an interceptor, where it is not checked. Declare it for the bean").whenCalled()));
         }
     }
 
@@ -185,7 +185,7 @@ final class ReferenceReader {
                 one.type(), one.name(), false, one.jndiName(), "", one.source(), true)));
         return unknown.values().stream().map(one -> new Change(one.source().file(), "binds " + one.name()
                 + (one.bean().isEmpty() ? "" : " of bean " + one.bean()) + ", but no such reference was found"
-                + Spelling.hint(one.name(), namesOf(one.bean())) + "; correct or remove it").whenCalled()).toList();
+                + Spelling.hint(one.name(), namesOf(one.bean())) + ". Correct or remove it").whenCalled()).toList();
     }
 
     private List<String> namesOf(String bean) {
@@ -203,7 +203,7 @@ final class ReferenceReader {
         List<Reference> stale = references.stream()
                 .filter(reference -> !reference.bean().isEmpty() && !beans.contains(reference.bean())).toList();
         stale.forEach(reference -> notes.add(new Note(reference.source(), "binds reference " + reference.name()
-                + " of bean " + reference.bean() + ", which it does not have; the binding is left out")));
+                + " of bean " + reference.bean() + ", which it does not have. The binding is left out")));
         references.removeAll(stale);
     }
 
@@ -255,7 +255,7 @@ final class ReferenceReader {
                 continue;
             } else if (name.isEmpty() || resource.isEmpty()) {
                 notes.add(new Note(binding.source(), "has a binding (" + name + resource + ") without a JNDI name, or "
-                        + "for a reference that its descriptor lacks; fix it"));
+                        + "for a reference that its descriptor lacks. Fix it"));
                 continue;
             }
             Optional<Declaration> declared = Optional.ofNullable(unbound.remove(JndiNames.inEnvironment(name)));
@@ -276,7 +276,7 @@ final class ReferenceReader {
         if (!type(earlier).equals(type(later)) && !target.equals(old.jndiName())) {
             unsupplied.add(new Change(TargetServer.LIBERTY.others(), later.source().file(), "binds " + old.name()
                     + " to " + old.jndiName() + " as " + earlier.name() + ", and to " + target + " as " + later.name()
-                    + "; the latter is taken, so remove the one that is not meant").whenCalled());
+                    + ". The latter is taken, so remove the one that is not meant").whenCalled());
         }
         references.set(position, new Reference(old.bean(), old.beanType(), old.type(), old.name(), old.declared(),
                 target, alias(later).isEmpty() ? old.alias() : alias(later), later.source()));
@@ -290,7 +290,7 @@ final class ReferenceReader {
         List<String> key = key(bean, declaration.name());
         if (defaultBindings && JndiNames.isOfWildFly(declaration.name())) {
             unsupplied.add(new Change(TargetServer.WILDFLY.others(), element.source().file(), "declares the reference "
-                    + declaration.name() + ", a name that only WildFly can have; name it "
+                    + declaration.name() + ", a name that only WildFly can have. Name it "
                     + JndiNames.plain(declaration.name())));
         }
         resource = describedTarget(key).orElse(serverNames.getOrDefault(key, resource));
@@ -313,7 +313,7 @@ final class ReferenceReader {
             String names = Stream.of("name", "class", "binding-name", "jndiName").map(binding::get)
                     .filter(name -> !name.isEmpty()).collect(Collectors.joining(" -> ", "(", ")"));
             notes.add(new Note(binding.source(), "has the binding " + binding.name() + " " + names
-                    + ", which only Liberty reads; if it is needed, add it to Payara's or WildFly's descriptor"));
+                    + ", which only Liberty reads. If it is needed, add it to Payara's or WildFly's descriptor"));
             if (SUPPLIES_VALUE.contains(binding.name())) {
                 unsupplied.add(new Change(TargetServer.LIBERTY.others(), binding.source().file(), "depends on the "
                         + "binding " + binding.name() + " " + names + ", which is not carried over").whenCalled());

@@ -24,8 +24,8 @@ public final class ServerBindings {
         if (!element.name().equals("application-bnd")) {
             unclaimed.add(element);
         } else if (element.children().stream().anyMatch(child -> !child.name().equals("security-role"))) {
-            doubt(element, "binds references of the whole application in application-bnd, which is not carried over; "
-                    + "bind them in their modules");
+            doubt(element, "binds references of the whole application in application-bnd, which is not carried over. "
+                    + "Bind them in their modules");
         }
     }
 
@@ -60,15 +60,15 @@ public final class ServerBindings {
     }
 
     private void repeated(XmlElement element, String subject) {
-        doubt(element, "has more than one " + element.name() + " for " + subject + ", of which Liberty may use any; "
-                + "the last is taken, so remove the others");
+        doubt(element, "has more than one " + element.name() + " for " + subject + ", of which Liberty may use any. "
+                + "The last is taken, so remove the others");
     }
 
     /** Call it once, after each module has claimed its elements. */
     List<Change> changes() {
         unclaimed.stream().filter(element -> !element.children().isEmpty()).forEach(element -> doubt(element, "has "
                 + element.name() + " with moduleName=\"" + element.get("moduleName") + "\", which names none of its "
-                + "modules and is not applied; correct or remove it"));
+                + "modules and is not applied. Correct or remove it"));
         return changes;
     }
 }

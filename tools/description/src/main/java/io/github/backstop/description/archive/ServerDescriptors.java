@@ -61,7 +61,7 @@ final class ServerDescriptors {
                     throw e;
                 }
                 changes.add(new Change(file.source().file(), "has a descriptor that cannot be read (" + e.getMessage()
-                        + "); correct it, or remove it if the old server did not read it").whenCalled());
+                        + "). Correct it, or remove it if the old server did not read it").whenCalled());
             }
         }
         return activations;
@@ -77,9 +77,9 @@ final class ServerDescriptors {
                     .isPresent();
             if (listens && !beans.containsKey(name) && !otherListeners.contains(name)) {
                 changes.add(new Change(bean.source().file(), name.equals("*")
-                        ? "configures all beans with *, which is not carried over; name each bean"
-                        : "configures bean " + name + ", which neither an annotation nor ejb-jar.xml declares; "
-                                + "declare it there, or remove the entry").whenCalled());
+                        ? "configures all beans with *, which is not carried over. Name each bean"
+                        : "configures bean " + name + ", which neither an annotation nor ejb-jar.xml declares. "
+                                + "Declare it there, or remove the entry").whenCalled());
             }
             boolean declaredHere = declares && listens && !otherListeners.contains(name) && !name.equals("*");
             if (beans.containsKey(name) || declaredHere) {

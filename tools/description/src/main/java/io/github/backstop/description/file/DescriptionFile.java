@@ -119,9 +119,9 @@ public final class DescriptionFile {
     /** Returns why the environment's value cannot be taken. */
     private static Optional<String> fromEnvironment(String name, String value, SecretsFile secrets) {
         if (value == null || value.isEmpty()) {
-            return Optional.of(name + " has no value; " + (secrets.names().contains(name)
-                    ? "fill it in in secrets.env, or write '' there for none"
-                    : "add " + name + "='...' to secrets.env beside this file"));
+            return Optional.of(name + " has no value. " + (secrets.names().contains(name)
+                    ? "Fill it in in secrets.env, or write '' there for none"
+                    : "Add " + name + "='...' to secrets.env beside this file"));
         }
         return SecretsFile.obstacle(value).map(text -> "the environment's value of " + name + " " + text);
     }

@@ -107,14 +107,14 @@ final class DescriptionRules {
         List<String> at = List.of("ports", port.name());
         claim("JNDI name", port.jndiName(), at);
         if (!port.destinationLookup().isEmpty() && port.properties().containsKey("queueName")) {
-            complain(port.name() + " has both queueName and destinationLookup; remove one of them", at, "queueName");
+            complain(port.name() + " has both queueName and destinationLookup. Remove one of them", at, "queueName");
         }
         if (!isSetFor(port, "delegateClass")) { // another provider's objects are not in the file
             refers(port.connectionFactoryLookup(), "factories", description.factories(), at, "connectionFactoryLookup");
             refers(port.destinationLookup(), "destinations", description.destinations(), at, "destinationLookup");
             if (port.connectionFactoryLookup().isEmpty()
                     && Description.ADDRESS.stream().noneMatch(name -> isSetFor(port, name))) {
-                complain(port.name() + " has no queue manager; give it connectionFactoryLookup", at);
+                complain(port.name() + " has no queue manager. Give it connectionFactoryLookup", at);
             }
         }
         if (!portsWithBeans.contains(port.name())) {
@@ -169,7 +169,7 @@ final class DescriptionRules {
     private void claim(String kind, String name, List<String> at) {
         String owner = owners.putIfAbsent(List.of(kind, name), at.get(1) + " in " + at.get(0));
         if (owner != null) {
-            complain(at.get(1) + " has the " + kind + " " + name + ", as " + owner + " does; give it another", at);
+            complain(at.get(1) + " has the " + kind + " " + name + ", as " + owner + " does. Give it another", at);
         }
     }
 

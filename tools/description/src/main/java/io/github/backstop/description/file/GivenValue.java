@@ -22,17 +22,17 @@ record GivenValue(String key, int line, Shape.Value shape, String text) {
     /** Returns what is wrong with it. */
     Optional<String> problem() {
         if (shape.content() == Shape.Content.TEXT && text.contains("${")) {
-            return Optional.of(key + " cannot have a variable; write its value");
+            return Optional.of(key + " cannot have a variable. Write its value");
         }
         if (Variables.replace(text, name -> "").contains("${")) {
-            return Optional.of(key + " has ${ without a variable's name; write ${NAME}, with letters, digits and _");
+            return Optional.of(key + " has ${ without a variable's name. Write ${NAME}, with letters, digits and _");
         }
         if (shape.content() != Shape.Content.TEXT && holdsSecret()) {
-            return Optional.of(key + " holds a password; write ${NAME} in its place, and NAME='...' into secrets.env");
+            return Optional.of(key + " holds a password. Write ${NAME} in its place, and NAME='...' into secrets.env");
         }
         if (shape.content() != Shape.Content.TEXT) {
             return AdapterVerdict.ofValue(shape.definition(), text).map(refusal -> key + "=" + refusal.value()
-                    + " is invalid; the adapter " + refusal.reason());
+                    + " is invalid. The adapter " + refusal.reason());
         }
         return isAllowed(shape.definition()) ? Optional.empty()
                 : Optional.of(key + "=" + text + " is invalid; expected " + shape.definition().allowed().text());

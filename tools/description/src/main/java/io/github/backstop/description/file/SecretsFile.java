@@ -72,14 +72,14 @@ public final class SecretsFile {
         String name = assignment.group(1);
         Integer earlier = lines.putIfAbsent(name, number);
         if (earlier != null) {
-            return Optional.of(name + " is already on line " + earlier + "; keep one of them");
+            return Optional.of(name + " is already on line " + earlier + ". Keep one of them");
         }
         if (assignment.group(2).isBlank()) {
             return Optional.empty();
         }
         Optional<String> value = unquoted(assignment.group(2));
         if (value.isEmpty()) {
-            return Optional.of("the value of " + name + " needs single quotes around it, on one line; within them, "
+            return Optional.of("the value of " + name + " needs single quotes around it, on one line. Within them, "
                     + "write a single quote as '\\''");
         }
         values.put(name, value.get());
@@ -98,13 +98,13 @@ public final class SecretsFile {
     /** Returns why a server would not keep a value as it is. */
     static Optional<String> obstacle(String value) {
         if (value.contains("${")) {
-            return Optional.of("contains ${, which a server would expand; choose another value");
+            return Optional.of("contains ${, which a server would expand. Choose another value");
         }
         if (value.chars().anyMatch(Character::isISOControl)) {
-            return Optional.of("contains a line break, a tab or another control character; choose another value");
+            return Optional.of("contains a line break, a tab or another control character. Choose another value");
         }
         return value.matches("(?s)[\u2018\u201c].*[\u2019\u201d]")
-                ? Optional.of("has typographic quotes around it; use plain single quotes") : Optional.empty();
+                ? Optional.of("has typographic quotes around it. Use plain single quotes") : Optional.empty();
     }
 
     /** Leaves out the values. */

@@ -40,7 +40,7 @@ final class SectionReader {
         String format = root.text("format");
         if (format.matches("[1-9]\\d*") && !format.equals(Format.NUMBER)) {
             throw new InvalidDescriptionException(new Problem(file, lines.get(List.of("format")),
-                    "format " + format + " needs a newer Backstop; this one reads format " + Format.NUMBER));
+                    "format " + format + " needs a newer Backstop. This one reads format " + Format.NUMBER));
         }
         return root;
     }
@@ -49,7 +49,7 @@ final class SectionReader {
         Section section = new Section();
         String subject = keys.isEmpty() ? "the file" : keys.get(keys.size() - 1);
         if (!(node instanceof MappingNode mapping)) {
-            complain(node, subject + (isEmpty(node) ? " is empty; fill it in, remove it, or write {}"
+            complain(node, subject + (isEmpty(node) ? " is empty. Fill it in, remove it, or write {}"
                     : " must have lines of the form key: value"));
             return section;
         }
@@ -73,7 +73,7 @@ final class SectionReader {
         }
         if (parent.getFlowStyle() == FlowStyle.FLOW && isEmpty(node)) {
             // the key is probably the rest of a value, which may be secret
-            complain(key, "a key has no value; within { }, put quotes around a value with a comma");
+            complain(key, "a key has no value. Within { }, put quotes around a value with a comma");
             return;
         }
         String name = key.getValue();
@@ -83,7 +83,7 @@ final class SectionReader {
             throw new InvalidDescriptionException(new Problem(file, 0, "has more than " + MOST_KEYS + " keys"));
         }
         if (earlier != null) {
-            complain(key, name + " is already on line " + earlier + "; keep one of them");
+            complain(key, name + " is already on line " + earlier + ". Keep one of them");
             return;
         }
         Shape shape = shapeOf(key, outer, above);
@@ -131,11 +131,11 @@ final class SectionReader {
     private String text(Node node, Shape.Value shape, List<String> keys) {
         String name = keys.get(keys.size() - 1);
         if (!(node instanceof ScalarNode scalar) || !IMPLICIT.contains(node.getTag())) {
-            complain(node, name + " must have a single value; one that starts with !, { or [ needs quotes");
+            complain(node, name + " must have a single value. One that starts with !, { or [ needs quotes");
             return "";
         }
         if (isEmpty(node) || (scalar.getValue().isBlank() && shape.content() != Shape.Content.ENTRY)) {
-            complain(node, name + " has no value; remove the line, or put quotes around a value that starts with # "
+            complain(node, name + " has no value. Remove the line, or put quotes around a value that starts with # "
                     + "or &");
             return "";
         }

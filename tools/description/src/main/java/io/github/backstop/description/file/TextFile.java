@@ -23,14 +23,14 @@ final class TextFile {
                 if (text.indexOf('\0') < 0) {
                     return text.startsWith("\ufeff") ? text.substring(1) : text;
                 }
-                problem = "is UTF-16 or binary data; save it as UTF-8";
+                problem = "is UTF-16 or binary data. Save it as UTF-8";
             }
         } catch (NoSuchFileException e) {
             problem = "does not exist";
         } catch (AccessDeniedException e) {
             problem = "cannot be read: permission denied";
         } catch (CharacterCodingException e) {
-            problem = "is in another encoding; save it as UTF-8";
+            problem = "is in another encoding. Save it as UTF-8";
         } catch (IOException e) {
             problem = "cannot be read: " + e.getMessage();
         }

@@ -23,7 +23,7 @@ final class YamlDocument {
         String text = TextFile.read(file, LARGEST_MIB);
         try {
             return new Compose(settings).composeString(text).orElseThrow(() ->
-                    new InvalidDescriptionException(new Problem(file, 0, "is empty; start it with format: 1")));
+                    new InvalidDescriptionException(new Problem(file, 0, "is empty. Start it with format: 1")));
         } catch (MarkedYamlEngineException e) {
             Optional<Mark> mark = e.getProblem().contains("':'") ? e.getContextMark().or(e::getProblemMark)
                     : e.getProblemMark();
@@ -39,15 +39,15 @@ final class YamlDocument {
         if (found.contains("alias")) {
             return "a value that starts with * needs quotes, as in '*TLS12ORHIGHER'";
         } else if (found.contains("TAB")) {
-            return "YAML allows no tab here; use spaces";
+            return "YAML allows no tab here. Use spaces";
         } else if (found.contains("single document")) {
-            return "a second document starts here; the file describes one server";
+            return "a second document starts here. The file describes one server";
         } else if (found.contains("flow")) {
-            return "this is not valid YAML; within { } or [ ], put quotes around a value with ${NAME} or a comma";
+            return "this is not valid YAML. Within { } or [ ], put quotes around a value with ${NAME} or a comma";
         } else if (found.contains("quoted")) {
-            return "a quoted value is not closed, or has a backslash in double quotes; use single quotes";
+            return "a quoted value is not closed, or has a backslash in double quotes. Use single quotes";
         }
-        return "this is not valid YAML; check the indentation, put a plain space after each key's colon, and put "
+        return "this is not valid YAML. Check the indentation, put a plain space after each key's colon, and put "
                 + "single quotes around a value that has a colon or starts with punctuation";
     }
 }

@@ -58,7 +58,7 @@ public final class RenderCommand implements Callable<Integer> {
         } catch (OutOfMemoryError e) {
             // Each file is within its limit, but not their sum. What was read is garbage by now.
             error("BSTP2422E " + file + ": its applications do not fit the heap limit of "
-                    + (Runtime.getRuntime().maxMemory() >> 20) + " MiB; raise it with -Xmx");
+                    + (Runtime.getRuntime().maxMemory() >> 20) + " MiB. Raise it with -Xmx");
         }
         return FAILED;
     }
@@ -73,9 +73,9 @@ public final class RenderCommand implements Callable<Integer> {
         rendering.write();
         int ports = plan.ports().size();
         print("BSTP0522I " + file + ": " + ports + (ports == 1 ? " listener port" : " listener ports") + ", written to "
-                + directory + "; the MQSC is " + directory.resolve(ProductionQueues.FILE));
+                + directory + ". The MQSC is " + directory.resolve(ProductionQueues.FILE));
         rendering.leftOver().forEach(archive -> print("BSTP2423W " + archive + " belongs to no application of " + file
-                + "; delete it, so that nobody deploys it"));
+                + ". Delete it, so that nobody deploys it"));
         plan.applications().stream().filter(one -> one.archive().isEmpty()).forEach(one -> print("BSTP2411I not "
                 + "checked for " + one.name() + ": anything, as it has no archive. Pack the files of "
                 + directory.resolve("descriptors").resolve(one.name())

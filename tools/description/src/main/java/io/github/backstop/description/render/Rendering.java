@@ -92,7 +92,7 @@ public final class Rendering {
         for (Path name : names) {
             Path target = directory.resolve(name);
             if (Files.exists(target) && inputs.contains(target.toRealPath())) {
-                throw new IOException(target + " is also an input; choose another output directory");
+                throw new IOException(target + " is also an input. Choose another output directory");
             }
         }
         for (Path name : names) {

@@ -71,7 +71,7 @@ final class ArchiveScan {
         int before = problems.size();
         Path archive = Path.of(application.archive());
         if (!Files.isRegularFile(archive)) {
-            complain("there is no file " + archive + "; build the application, or correct the path", application,
+            complain("there is no file " + archive + ". Build the application, or correct the path", application,
                     "archive");
         } else if (!suffix(application.archive()).equalsIgnoreCase(suffix(application.name()))) {
             complain(archive.getFileName() + " must end in " + suffix(application.name()) + ", as the application's "
@@ -160,7 +160,7 @@ final class ArchiveScan {
             if (modules.containsKey(path)) {
                 compare(application, module, modules.get(path));
             } else {
-                complain(fileName(application) + " has no module " + path + "; it has " + modules.keySet(),
+                complain(fileName(application) + " has no module " + path + ". It has " + modules.keySet(),
                         application, "modules", path);
             }
         });
@@ -181,7 +181,7 @@ final class ArchiveScan {
             }
         }
         if (!scanned.isWeb() && !(module.references().isEmpty() && module.environment().isEmpty())) {
-            complain(module.path() + " is no web module; put its references and environment under a bean",
+            complain(module.path() + " is no web module. Put its references and environment under a bean",
                     application, "modules", module.path());
         }
     }

@@ -86,7 +86,7 @@ final class DescribedServer implements ServerFacts {
         DriverClass driver = resources.driver(source);
         if (!driver.isRead() && !source.className().startsWith("io.github.backstop.")) {
             return List.of(new Change(file, "gives " + jndiName + " the class " + source.className() + ", which its "
-                    + "drivers do not have in full; correct it, or add the jar").onServer());
+                    + "drivers do not have in full. Correct it, or add the jar").onServer());
         }
         Set<String> names = new LinkedHashSet<>(source.properties().keySet());
         names.addAll(source.secrets().keySet());
@@ -105,7 +105,7 @@ final class DescribedServer implements ServerFacts {
                 .flatMap(properties -> properties.keySet().stream())
                 .anyMatch(name -> name.matches("destination(Lookup)?|(queue|topic)Name|delegateClass"));
         return named || port.namesItsDestination() ? Optional.empty() : Optional.of(", whose port " + port.name()
-                + " has no queue; give the port queueName or destinationLookup");
+                + " has no queue. Give the port queueName or destinationLookup");
     }
 
     /** What the bean declares itself stays in the archive, but the descriptors of a server are replaced. */

@@ -55,7 +55,7 @@ final class DescribedVerdicts {
         changes.addAll(takenNames);
         plan.contents().defined().inServer().stream().filter(one -> !server.hasDestination(JndiNames.plain(one.name())))
                 .forEach(one -> changes.add(new Change(one.file(), "defines " + one.name() + ", which only WildFly "
-                        + "allows and the copy leaves out; add it to destinations")));
+                        + "allows and the copy leaves out. Add it to destinations")));
         for (ApplicationPlan.ModulePlan module : plan.modules()) {
             references(module, changes);
             timeouts(plan.name(), module.module(), changes);
@@ -74,18 +74,18 @@ final class DescribedVerdicts {
             Path at = reference.source().file();
             boolean missing = JndiNames.isGlobal(name) && !server.isKnown(name);
             if (missing && module.components().types().getOrDefault(name, "").contains(".jms.")) {
-                changes.add(new Change(at, "needs the resource " + name + "; create it on the new server").onServer());
+                changes.add(new Change(at, "needs the resource " + name + ". Create it on the new server").onServer());
             }
             if (!reference.alias().isEmpty()) {
                 changes.add(new Change(at, "binds " + reference.name() + " with the alias " + reference.alias()
-                        + ", which is not carried over; bind it under references to a resource with that user")
+                        + ", which is not carried over. Bind it under references to a resource with that user")
                         .whenCalled());
             }
             if (reference.described() && !module.components().annotated() && !reference.name().equals(name)
                     && !module.hasXmiBinding(reference)) {
                 changes.add(new Change(Set.of(TargetServer.LIBERTY), module.source().file(), "is older than Java EE 5, "
                         + "so Liberty reads only its .xmi bindings, which lack " + reference.name()
-                        + "; add the old server's file to the archive").onServer());
+                        + ". Add the old server's file to the archive").onServer());
             }
         }
     }
@@ -95,8 +95,8 @@ final class DescribedVerdicts {
         module.components().settings().timeouts().forEach((bean, seconds) -> {
             if (!described.getOrDefault(bean, seconds).equals(seconds)) {
                 changes.add(new Change(Set.of(TargetServer.LIBERTY), module.source().file(), "gives bean " + bean
-                        + " a timeout of " + seconds + " s in its extensions, which overrides its transactionTimeout; "
-                        + "make them agree").whenCalled());
+                        + " a timeout of " + seconds + " s in its extensions, which overrides its transactionTimeout. "
+                        + "Make them agree").whenCalled());
             }
         });
     }
@@ -113,7 +113,7 @@ final class DescribedVerdicts {
             if (!same && !own.contains("${")) {
                 changes.add(new Change(Set.of(TargetServer.LIBERTY), bean.source().file(), "has bean " + bean.bean()
                         + " with its own " + name + ", which overrides that of " + file.getFileName()
-                        + "; remove it from the bean"));
+                        + ". Remove it from the bean"));
             }
         });
     }

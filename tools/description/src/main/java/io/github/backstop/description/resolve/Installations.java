@@ -67,7 +67,7 @@ public final class Installations {
         List<Problem> problems = new ArrayList<>();
         description.dataSources().forEach((name, source) -> source.drivers().stream()
                 .filter(driver -> !Files.isRegularFile(Path.of(driver))).forEach(driver -> problems.add(
-                        file.problem("there is no file " + driver + "; copy the driver there", "dataSources", name,
+                        file.problem("there is no file " + driver + ". Copy the driver there", "dataSources", name,
                                 "drivers"))));
         ArchiveScan scan = new ArchiveScan(file, file.entryValues(System.getenv()), resources, problems);
         List<ApplicationPlan> applications = description.applications().values().stream()
@@ -77,7 +77,7 @@ public final class Installations {
         List<PortPlan> plans = ports.plans(true);
         plans.forEach(port -> port.beans().stream().filter(bean -> lacksSubscriptionName(port, bean))
                 .forEach(bean -> problems.add(problem(file, bean, bean.bean() + " has a durable subscription without a "
-                        + "name; give it a subscriptionName under activation, and never change that"))));
+                        + "name. Give it a subscriptionName under activation, and never change that"))));
         if (!problems.isEmpty()) {
             throw new InvalidDescriptionException(problems);
         }
@@ -93,7 +93,7 @@ public final class Installations {
         String subject = "the bean " + bean.bean() + " of " + bean.module();
         String own = bean.properties().get("listenerPortJndi");
         if (own == null) {
-            return subject + " has no port; list it under modules and beans, with the key port";
+            return subject + " has no port. List it under modules and beans, with the key port";
         }
         return subject + " names " + own + ", which is no port's jndiName" + Spelling.hint(JndiNames.plain(own),
                 description.ports().values().stream().map(Port::jndiName).toList());

@@ -43,7 +43,7 @@ public final class AdapterVerdict {
         }
         if (property.name().equals("sslCipherSuite") && OBSOLETE_SUITE.matcher(value.strip()).matches()) {
             return Optional.of(new Refusal(property.name(), value, "needs a suite of TLS 1.2 or later, as Java has "
-                    + "disabled the others; give the channel a newer CipherSpec"));
+                    + "disabled the others. Give the channel a newer CipherSpec"));
         }
         Map<String, String> given = Map.of(property.name(), value);
         return refusal(given, () -> property.parse(specification(given).given().get(property.name())));

@@ -67,7 +67,7 @@ public final class ApplicationCheck {
         application.contents().dataSources().forEach((name, file) -> changes.addAll(resource(name, file)));
         namedResources();
         application.contents().apis().uses(LibertyFeatures.SECURITY).ifPresent(file -> changes.add(
-                new Change(origin.others(), file, "protects parts of itself with roles; create the users and "
+                new Change(origin.others(), file, "protects parts of itself with roles. Create the users and "
                         + "map the roles on the new server. A Liberty with remote beans also needs a key store, and "
                         + "starts no application without both").onServer()));
         return changes;
@@ -93,7 +93,7 @@ public final class ApplicationCheck {
         application.contents().strings().files().forEach((text, file) -> {
             if (facts.runtime().lost().containsKey(text)) {
                 found.add(new Change(facts.runtime().lost().get(text), file, "names " + text + ", which the old server "
-                        + "set and the new one does not get; set it there"));
+                        + "set and the new one does not get. Set it there"));
             } else if (!facts.runtime().names().containsKey(text) && !facts.isKnown(text)) {
                 NamedStrings.change(text, file, beanNames).map(change -> change.onlyOn(origin.others()))
                         .ifPresent(found::add);
@@ -130,7 +130,7 @@ public final class ApplicationCheck {
             if ((JndiNames.isGlobal(name) || origin.keptNames().contains(name))
                     && !facts.runtime().names().containsKey(name)) {
                 changes.add(new Change(origin.lacking(name), module.source().file(),
-                        "has the value of " + name + " injected; bind that name on the new server").onServer());
+                        "has the value of " + name + " injected. Bind that name on the new server").onServer());
             }
         }
         for (String name : module.components().lookups()) {
@@ -139,7 +139,7 @@ public final class ApplicationCheck {
                     .forEach(change -> changes.add(injected ? change : change.whenCalled()));
             if (name.startsWith("java:")) {
                 changes.add(new Change(TargetServer.WILDFLY.others(), module.source().file(), "looks up " + name
-                        + ", a name that only WildFly can have; look up " + JndiNames.plain(name)).whenCalled());
+                        + ", a name that only WildFly can have. Look up " + JndiNames.plain(name)).whenCalled());
             }
         }
     }
@@ -162,10 +162,10 @@ public final class ApplicationCheck {
         if (dataSource.isPresent()) {
             found.addAll(facts.driverRefusals(jndiName));
             dataSource.get().jars().stream().filter(jar -> jar.original().isEmpty()).forEach(jar -> found.add(
-                    new Change(file, "needs the driver of " + jndiName + "; copy it to " + jar.path())));
+                    new Change(file, "needs the driver of " + jndiName + ". Copy it to " + jar.path())));
         } else if (JndiNames.isGlobal(jndiName) && !isCreated(jndiName)) {
             found.add(new Change(origin.lacking(jndiName), file, "needs the resource " + jndiName
-                    + "; create it on the new server").onServer());
+                    + ". Create it on the new server").onServer());
         }
         return found;
     }

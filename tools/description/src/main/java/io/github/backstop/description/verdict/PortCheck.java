@@ -39,7 +39,7 @@ public record PortCheck(PortPlan port, BeanBinding bean, Origin origin, ServerFa
                     found.computeIfAbsent(text, key -> EnumSet.noneOf(TargetServer.class)).add(server));
         }
         return found.entrySet().stream().map(one -> new Change(one.getValue(), bean.source().file(),
-                "has bean " + bean.bean() + " with " + one.getKey() + "; change that")).toList();
+                "has bean " + bean.bean() + " with " + one.getKey() + ". Change that")).toList();
     }
 
     private List<String> ofTheAdapter(Map<String, String> specification) {
@@ -99,7 +99,7 @@ public record PortCheck(PortPlan port, BeanBinding bean, Origin origin, ServerFa
             String expression = "an expression in " + name + ", which ";
             if (overridden.contains(name.replace("username", "userName"))) {
                 if (refusals.removeAll(refused)) {
-                    refusals.add(expression + server + " does not expand; the property can be removed, as the port's "
+                    refusals.add(expression + server + " does not expand. The property can be removed, as the port's "
                             + "factory has it");
                 }
             } else if (refused.isEmpty() && name.matches(USED_AS_TEXT) && !port.activation().containsKey(name)) {

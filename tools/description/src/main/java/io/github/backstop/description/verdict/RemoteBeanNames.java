@@ -24,6 +24,6 @@ public final class RemoteBeanNames {
         return contents.remoteBeans().stream().filter(bean -> byGlobalName.get(bean.payaraName()).size() > 1)
                 .map(bean -> new Change(Set.of(TargetServer.PAYARA), bean.file(), "is one of the remote beans "
                         + byGlobalName.get(bean.payaraName()) + ", which Payara would all bind to " + bean.payaraName()
-                        + "; give each a mappedName of its own, or a server of its own")).toList();
+                        + ". Give each a mappedName of its own, or a server of its own")).toList();
     }
 }

@@ -39,7 +39,7 @@ public final class TakenNames {
     private TakenNames() { }
 
     private static Taken wildFly(String jndiName, String command) {
-        return new Taken(TargetServer.WILDFLY, jndiName, "if nothing else uses that one, first run " + command);
+        return new Taken(TargetServer.WILDFLY, jndiName, "If nothing else uses that one, first run " + command);
     }
 
     /** A configuration that stays on its kind of server has freed its names already. */
@@ -49,7 +49,7 @@ public final class TakenNames {
                 destinations.stream().map(DestinationPlan::jndiName),
                 dataSources.stream().map(DataSourcePlan::jndiName)).flatMap(names -> names).toList();
         Stream<Change> taken = TAKEN.stream().filter(one -> created.contains(one.jndiName())).map(one ->
-                change(one.server(), one.jndiName(), "has for a resource of its own; " + one.remedy()).onServer());
+                change(one.server(), one.jndiName(), "has for a resource of its own. " + one.remedy()).onServer());
         Stream<Change> refused = created.stream().filter(name -> !name.equals(JndiNames.PAYARA_DEFAULT_FACTORY))
                 .flatMap(name -> Stream.of(TargetServer.values()).flatMap(server -> refusal(server, name).stream()));
         return Stream.concat(taken, refused).filter(change -> namespace.servers().containsAll(change.servers())
@@ -60,9 +60,9 @@ public final class TakenNames {
         String allowed = JndiNames.allowedOn(server, name);
         if (!allowed.equals(name)) {
             return Optional.of(change(server, allowed + " in place of " + name, "has taken or does not allow. Ports "
-                    + "and bindings follow; change the name wherever else an application has it").whenCalled());
+                    + "and bindings follow. Change the name wherever else an application has it").whenCalled());
         }
-        return Optional.of(change(server, name, "does not allow in its configuration; use one such as jms/name"))
+        return Optional.of(change(server, name, "does not allow in its configuration. Use one such as jms/name"))
                 .filter(any -> JndiNames.isOfOneApplication(name));
     }
 

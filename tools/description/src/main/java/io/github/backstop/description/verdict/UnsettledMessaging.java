@@ -45,7 +45,7 @@ final class UnsettledMessaging {
         if (!accountsForAFactory(uses)) {
             String sessions = origin.isIbmAdapter() ? "" : " (with applicationSessions=WEBSPHERE)";
             application.contents().factoryLookup().ifPresent(file -> changes.add(new Change(origin.others(),
-                    file, "uses a connection factory, but none was found for it; create the factory" + sessions
+                    file, "uses a connection factory, but none was found for it. Create the factory" + sessions
                     + " and the destinations under the names that it looks up, or pass the configuration that has "
                     + "them")));
         }
@@ -115,13 +115,13 @@ final class UnsettledMessaging {
                 && bean.properties().getOrDefault("useJNDI", "").contains("${")) {
             // the binding overrides it, so a JNDI name would be taken for a queue's
             changes.add(new Change(bean.source().file(), "has an expression in useJNDI of bean " + bean.bean()
-                    + ", so its port may read the wrong destination; write its value"));
+                    + ", so its port may read the wrong destination. Write its value"));
         }
     }
 
     private void expression(String text, Path file) {
         if (origin.isUnresolved(text)) {
-            changes.add(new Change(file, "uses " + text + ", which the new server would get as literal text; write "
+            changes.add(new Change(file, "uses " + text + ", which the new server would get as literal text. Write "
                     + "the variable's value"));
         }
     }
@@ -131,10 +131,10 @@ final class UnsettledMessaging {
         String name = use.name();
         if (name.isEmpty()) {
             changes.add(new Change(use.file(), "injects the destination " + use.reference() + " outside an enterprise "
-                    + "bean, where it gets no binding; give it a lookup"));
+                    + "bean, where it gets no binding. Give it a lookup"));
         } else if (JndiNames.isScoped(name) && !name.equals(JndiNames.DEFAULT_FACTORY)
                 && !application.contents().defined().has(name) && !facts.isKnown(name)) {
-            changes.add(new Change(use.file(), "uses the JMS resource " + name + ", which is not carried over; use a "
+            changes.add(new Change(use.file(), "uses the JMS resource " + name + ", which is not carried over. Use a "
                     + "name of the server such as jms/name"));
         }
     }
@@ -150,7 +150,7 @@ final class UnsettledMessaging {
                     : files.get("arbitraryProperties"));
             if (file != null && !reachesAdapter) {
                 changes.add(new Change(file, "gives bean " + bean.bean() + " the activation property " + name
-                        + ", which is not carried over; if it matters, set its equivalent on the port"));
+                        + ", which is not carried over. If it matters, set its equivalent on the port"));
             }
         }
     }

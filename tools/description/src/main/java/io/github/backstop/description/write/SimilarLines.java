@@ -16,7 +16,7 @@ public final class SimilarLines {
 
     /** A name follows the word for its kind. Those of secrets and subscriptions are derived from a bean's. */
     private static final Pattern NAME = Pattern.compile("(?:(?<=\\b(?:bean|port|specification|factory|resource"
-            + "|reference|variable) | subscriptionName=)|(?<=\\[|fill in )(?=MQ_))[^\\s,;\\]]*[^\\s,;:.\\]]");
+            + "|reference|variable) | subscriptionName=)|(?<=\\[|Fill in )(?=MQ_))[^\\s,;\\]]*[^\\s,;:.\\]]");
 
     private record Line(String text, Source source, List<String> names) { }
 

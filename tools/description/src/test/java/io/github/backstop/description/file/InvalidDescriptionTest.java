@@ -27,11 +27,11 @@ class InvalidDescriptionTest {
             hostName: localhost | hostNme: localhost | (did you mean hostName?)
             dataSources: | datasources: | (did you mean dataSources?)
             profile: production | messageSelector: a = 1 | (did you mean it below activation?)
-            profile: production | retryFor: soon | retryFor=soon is invalid; the adapter expects
-            port: 1421 | port: 70000 | port=70000 is invalid; the adapter expects 1 to 65535
+            profile: production | retryFor: soon | retryFor=soon is invalid. The adapter expects
+            port: 1421 | port: 70000 | port=70000 is invalid. The adapter expects 1 to 65535
             poolSize: 100 | poolSize: 0 | expected a number from 1
             poolSize: 100 | poolSize: ${SIZE} | poolSize cannot have a variable
-            port: 1421 | port: ${PORT:1421} | write ${NAME}
+            port: 1421 | port: ${PORT:1421} | Write ${NAME}
             edition: javax | edition: Javax | expected jakarta or javax
             tariffs/# | # | baseTopicName has no value
             userName: frtapp | userName: &frtapp | userName has no value
@@ -103,7 +103,7 @@ class InvalidDescriptionTest {
         assertThat(refusal("format: 1\n---\nformat: 1\n")).contains(":2: a second document");
         assertThat(refusal("format: 1\nports:\n\tA: {}\n")).contains(":3: YAML allows no tab");
         assertThat(refusal("format: 1\nports: " + "[".repeat(20_000))).contains("not");
-        assertThat(refusal("f\0o\0")).contains("save it as UTF-8");
+        assertThat(refusal("f\0o\0")).contains("Save it as UTF-8");
         assertThatThrownBy(() -> DescriptionFile.read(directory.resolve("none.yaml")))
                 .hasMessageEndingWith("none.yaml: does not exist");
     }

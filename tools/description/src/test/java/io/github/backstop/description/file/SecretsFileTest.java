@@ -44,8 +44,8 @@ class SecretsFileTest {
 
     @Test
     void aMissingValueIsNamedWithTheLineThatNeedsIt() {
-        assertThatThrownBy(() -> secrets("PORT=", Map.of())).hasMessageContaining(":4: PORT has no value; fill it in");
-        assertThatThrownBy(() -> secrets("", Map.of("PORT", ""))).hasMessageContaining(":4: PORT has no value; add");
+        assertThatThrownBy(() -> secrets("PORT=", Map.of())).hasMessageContaining(":4: PORT has no value. Fill it in");
+        assertThatThrownBy(() -> secrets("", Map.of("PORT", ""))).hasMessageContaining(":4: PORT has no value. Add");
     }
 
     @Test

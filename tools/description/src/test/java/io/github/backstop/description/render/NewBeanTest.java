@@ -109,10 +109,10 @@ class NewBeanTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             jndiName: lp/orders | jndiName: lp/order  | names lp/orders, which is no port's jndiName (did you mean
-            archive: sample.jar | archive: simple.jar | simple.jar; build the application
+            archive: sample.jar | archive: simple.jar | simple.jar. Build the application
             archive: sample.jar | archive: secrets.env | secrets.env must end in .jar
             archive: sample.jar | archive: broken.jar | cannot be read as an archive
-            postgresql.jar]     | pg.jar]             | pg.jar; copy the driver there
+            postgresql.jar]     | pg.jar]             | pg.jar. Copy the driver there
             keepOrder:          | keepOder:           | did you mean keepOrder?
             """)
     void aFaultIsRefusedWithItsLine(String old, String changed, String message) throws IOException {

@@ -152,7 +152,7 @@ class ReleaseTest {
     @CsvSource(delimiter = '|', textBlock = """
             port: BookingLP        | transactionTimeout: 9 | :31: the bean Booking of beans.jar has no port
             ' Booking:'            | ' Bookng:'            | :31: beans.jar in freight-1.0.ear has no bean Bookng (did
-            beans.jar:             | beans-1.0.jar:        | :29: freight-1.0.ear has no module beans-1.0.jar; it has [
+            beans.jar:             | beans-1.0.jar:        | :29: freight-1.0.ear has no module beans-1.0.jar. It has [
             subscriptionName: .*   | startTimeout: 9       | :37: Tariff has a durable subscription without a name
             """)
     void whatDoesNotFitTheArchiveIsRefused(String old, String changed, String message) throws IOException {

@@ -177,7 +177,7 @@ final class CellReader {
                     : readers.keySet().stream().filter(name -> readers.get(name).hasModules(packed)).toList();
             String name = matches.isEmpty() ? name(file) : matches.get(0);
             if (matches.size() > 1) {
-                throw new UnreadableInputException(file + ": matches " + matches + "; give it the name of one of them");
+                throw new UnreadableInputException(file + ": matches " + matches + ". Give it the name of one of them");
             } else if (!given.add(name)) {
                 throw new UnreadableInputException(file + ": another archive was already given for " + name);
             }

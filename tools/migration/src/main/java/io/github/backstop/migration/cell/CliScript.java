@@ -90,7 +90,7 @@ final class CliScript {
         } else if (words[0].equals("if")) {
             if (!text.matches("if *\\( *outcome *[!=]= *\"?(success|failed)\"? *\\).*")) {
                 model.problems.put(source, "has a condition that only a server can decide, so all its branches are "
-                        + "read; check the result");
+                        + "read. Check the result");
             }
         } else if (words[0].equals("set") && text.contains("=")) {
             String[] pair = words[1].split("=", 2);
@@ -114,10 +114,10 @@ final class CliScript {
         Matcher file = FILE.matcher(text);
         if (word.endsWith("batch") && file.find()) {
             model.otherScripts.add(unquoted(file.group(1)));
-            model.problems.put(source, "runs the script " + unquoted(file.group(1)) + ", which is not followed; for "
+            model.problems.put(source, "runs the script " + unquoted(file.group(1)) + ", which is not followed. For "
                     + "another kind of server, put its lines in this one's place and migrate again");
         } else if (word.equals("else")) {
-            model.problems.put(source, "has an else, and the lines of both branches are read; check the result");
+            model.problems.put(source, "has an else, and the lines of both branches are read. Check the result");
         } else if (word.matches("catch|finally|end-try")) {
             skipped = word.equals("catch") ? "it runs only if the try fails" : "";
         }
@@ -158,7 +158,7 @@ final class CliScript {
             return; // such as :reload
         } else if (adapterProfile != null && !profile.isEmpty() && !profile.equals(adapterProfile)) {
             model.problems.put(source, "has a line that is not followed, because it is for the profile " + profile
-                    + "; migrate a copy of the script for each profile");
+                    + ". Migrate a copy of the script for each profile");
             return;
         } else if (address.size() > 2 && address.get(address.size() - 2).equals("system-property")) {
             model.groupProperty(address.get(address.size() - 1), address.get(address.size() - 3), source);
@@ -222,7 +222,7 @@ final class CliScript {
             }
         }
         if (quoted || depth != 0) {
-            throw new UnreadableInputException(source, "a quote or a bracket is not closed; end a line that continues "
+            throw new UnreadableInputException(source, "a quote or a bracket is not closed. End a line that continues "
                     + "with a backslash");
         }
         parts.add(text.substring(start));

@@ -232,7 +232,7 @@ final class InputVariables {
         Map<String, String> places = variable.places();
         if (!isFilledIn(places)) {
             return "fill in variable " + variable.name() + " in secrets.env"
-                    + (places.isEmpty() ? "" : "; it was " + found(places));
+                    + (places.isEmpty() ? "" : ". It was " + found(places));
         }
         Map.Entry<String, String> only = places.entrySet().iterator().next();
         return "check variable " + variable.name() + "=" + only.getKey() + " in secrets.env, " + only.getValue();

@@ -64,7 +64,7 @@ final class Inputs {
             throw new UnreadableInputException(input + ": is a wsadmin script, which is never run. " + EXPORT);
         } else if (name.equals(".bindings") || start.contains("/RefAddr/")) {
             throw new UnreadableInputException(input + ": is the JNDI file of a stand-alone JMS client, and configures "
-                    + "no server; pass the application's archive, a cell, or a Liberty or WildFly configuration");
+                    + "no server. Pass the application's archive, a cell, or a Liberty or WildFly configuration");
         } else if (name.matches(".*\\.prop(s|erties)") || start.contains("ResourceType=")) {
             throw new UnreadableInputException(input + ": is a properties file, which has only a part of a cell. "
                     + EXPORT);
@@ -103,12 +103,12 @@ final class Inputs {
             return new LibertyReader(file, config, deployments)
                     .read(applications(archives, Origin.Type.LIBERTY, config.places.propertyNames(), deployments::of));
         } else if (root.name().equals("domain") && root.children("configs").findAny().isPresent()) {
-            throw new UnreadableInputException(root.source(), "Payara's and GlassFish's domain.xml is not read; pass "
+            throw new UnreadableInputException(root.source(), "Payara's and GlassFish's domain.xml is not read. Pass "
                     + "the application's archive, or keep the domain and switch its adapter as "
                     + "docs/reference/existing-applications.md describes");
         }
         throw new UnreadableInputException(root.source(), "the root element " + root.name() + " is neither Liberty's "
-                + "nor WildFly's; for a file of a WebSphere cell, pass the profile's directory");
+                + "nor WildFly's. For a file of a WebSphere cell, pass the profile's directory");
     }
 
     private static Cell wildFly(Path file, WildFlyModel model, List<Path> archives) throws UnreadableInputException {

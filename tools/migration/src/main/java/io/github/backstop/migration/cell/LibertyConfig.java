@@ -160,7 +160,7 @@ final class LibertyConfig {
         if (pattern.contains("*")) {
             notes.add(new Origin.Note(at.file(), at.line(), "includes " + include.element().get("location")
                     + ", which may be another file elsewhere. " + (read.isEmpty() ? "No other was found"
-                    : "Only edited/ covers " + read) + "; check that every environment's file is converted"));
+                    : "Only edited/ covers " + read) + ". Check that every environment's file is converted"));
         }
     }
 

@@ -63,7 +63,7 @@ final class LibertyDeployments {
 
     private void match(XmlElement element, Path archive) {
         if (bindings.containsKey(archive)) {
-            of(archive).doubt(element, "is deployed more than once, and only the first element is applied; give each "
+            of(archive).doubt(element, "is deployed more than once, and only the first element is applied. Give each "
                     + "a copy of the archive under a name of its own");
             return;
         }
@@ -77,16 +77,16 @@ final class LibertyDeployments {
                         && !(name.equals("autoStart") && element.get(name).equals("true"))).toList();
         if (!rest.isEmpty()) {
             note(element, "gives " + archive.getFileName() + " the settings " + rest + ", which Payara and WildFly do "
-                    + "not get; set them there if it depends on them");
+                    + "not get. Set them there if it depends on them");
         }
     }
 
     private void withoutArchive(XmlElement element, List<Path> unmatched) {
-        note(element, "has bindings for " + location(element) + ", which was not given; pass it with --ear under that "
+        note(element, "has bindings for " + location(element) + ", which was not given. Pass it with --ear under that "
                 + "name, or Payara and WildFly do not get them");
         element.descendants("jca-adapter").map(this::withValues).forEach(adaptersWithoutArchive::add);
         unmatched.stream().filter(archive -> isAt(element, archive, true)).forEach(archive -> of(archive).doubt(element,
-                "has no element of its own, so the bindings of " + location(element) + " are not applied; if they "
+                "has no element of its own, so the bindings of " + location(element) + " are not applied. If they "
                         + "are meant for it, give the archive that name"));
     }
 

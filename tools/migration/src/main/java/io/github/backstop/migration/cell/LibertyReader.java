@@ -59,7 +59,7 @@ final class LibertyReader {
 
     Cell read(List<Application> applications) throws UnreadableInputException {
         config.missing.forEach(include -> server.note(include.source(), "includes " + include.get("location")
-                + ", which was not found, so nothing of it is converted; put it there and migrate again"));
+                + ", which was not found, so nothing of it is converted. Put it there and migrate again"));
         server.notes.addAll(config.places.notes);
         server.notes.addAll(config.notes);
         adapters();
@@ -92,7 +92,7 @@ final class LibertyReader {
                 seconds("propogatedOrBMTTranLifetimeTimeout", transaction), DEFAULT_TIMEOUT, "Liberty's default",
                 transaction.source());
         config.places.options.forEach((file, names) -> runtime.note(new Source(file, 1), "has the JVM options " + names
-                + ", which are not carried over; keep this file on Liberty and add liberty-jvm.options to it, or give "
+                + ", which are not carried over. Keep this file on Liberty and add liberty-jvm.options to it, or give "
                 + "the options to the other server"));
         config.places.propertyNames().forEach(name -> runtime.lose(name, TargetServer.LIBERTY.others()));
         return runtime.build();
@@ -190,7 +190,7 @@ final class LibertyReader {
                     String other = values.put("userName", user);
                     if (other != null && !other.isEmpty() && !other.equals(user)) {
                         server.note(element.source(), "gives " + jndiName(element) + " both userName=" + other
-                                + " and the " + name + " of " + user + ", but the new factory has one user; give "
+                                + " and the " + name + " of " + user + ", but the new factory has one user. Give "
                                 + user + " the same authorities");
                     }
                     String password = value("password", data);
@@ -286,7 +286,7 @@ final class LibertyReader {
         List<BeanBinding> beans = new ArrayList<>();
         for (String id : unused) {
             Source source = server.resources.get(id).source();
-            server.note(source, "has activation specification " + id + ", but its bean was not given; pass the "
+            server.note(source, "has activation specification " + id + ", but its bean was not given. Pass the "
                     + "application with --ear to check and convert it, and to apply the bean's own properties");
             XmlElement adapter = deployments.adapterOf(id).orElse(new XmlElement("", source));
             beans.add(bind(new BeanBinding("", "", id.replaceFirst(".*/(?=.)", ""), "", id, false, "", List.of(),

@@ -55,7 +55,7 @@ final class LibertyRemainder {
         List<String> names = kept.stream().map(ConfigElement::name).filter(name -> !name.equals("variable")).distinct()
                 .toList();
         if (!names.isEmpty()) {
-            server.note(server.source, "also has " + names + ", which only Liberty's files keep; for "
+            server.note(server.source, "also has " + names + ", which only Liberty's files keep. For "
                     + "liberty-server.xml, copy the files that they name, server.env and bootstrap.properties too");
         }
         config.elements("dataSource").filter(this::usesPostgresXaClass)
@@ -162,7 +162,7 @@ final class LibertyRemainder {
         String owner = (element.name() + " " + (id.isEmpty() && name.matches(VALUE) ? element.get("jndiName") : id))
                 .strip();
         String variable = config.variables.claim(EnvironmentVariable.nameFor(owner + " " + name));
-        secrets.put(variable, name + " of " + owner + " (" + element.source() + "); only for Liberty");
+        secrets.put(variable, name + " of " + owner + " (" + element.source() + "). Only for Liberty");
         return "${env." + variable + "}";
     }
 }

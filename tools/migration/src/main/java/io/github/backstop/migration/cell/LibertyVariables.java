@@ -104,13 +104,13 @@ final class LibertyVariables {
         String text = read(file);
         boolean expands = text.lines().anyMatch(line -> line.matches("#\\s*enable_variable_expansion\\s*"));
         if (expands) {
-            note(file, "has a server.env that a shell expands; its values with $, quotes or backslashes are not read");
+            note(file, "has a server.env that a shell expands. Its values with $, quotes or backslashes are not read");
         }
         text.lines().filter(line -> !line.startsWith("#") && line.indexOf('=') > 0).map(line -> line.split("=", 2))
                 .filter(pair -> !expands || !pair[1].matches(".*[$`'\"\\\\].*"))
                 .forEach(pair -> put(environment, pair[0].strip(), pair[1], file));
         if (environment.containsKey("VARIABLE_SOURCE_DIRS")) {
-            note(file, "sets VARIABLE_SOURCE_DIRS, whose directories are not read; only variables/ is");
+            note(file, "sets VARIABLE_SOURCE_DIRS, whose directories are not read. Only variables/ is");
         }
     }
 
@@ -171,7 +171,7 @@ final class LibertyVariables {
             byte[] bytes = Files.readAllBytes(file);
             if (ByteOrderMark.charset(bytes).isPresent()) {
                 note(file, "has a properties file with a byte order mark, which makes Liberty and this command misread "
-                        + "it; save it as ISO 8859-1");
+                        + "it. Save it as ISO 8859-1");
             }
             loaded.load(new ByteArrayInputStream(bytes));
         } catch (IOException | IllegalArgumentException e) {

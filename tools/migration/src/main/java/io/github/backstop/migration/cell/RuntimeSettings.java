@@ -36,7 +36,7 @@ final class RuntimeSettings {
     void timeout(String value, String maximum, int fallback, String whose, Source at) {
         if (!value.matches("\\d{0,9}") || !maximum.matches("\\d{0,9}")) {
             note(at, "has the transaction timeout " + (value + " " + maximum).strip() + ", which is not a known number "
-                    + "of seconds; set transactionTimeout in backstop.yaml, or the new server gets 120");
+                    + "of seconds. Set transactionTimeout in backstop.yaml, or the new server gets 120");
             return;
         }
         int seconds = value.isEmpty() ? fallback : Integer.parseInt(value);
@@ -46,7 +46,7 @@ final class RuntimeSettings {
         if (limited || value.isEmpty()) {
             String which = "transaction timeout of " + timeout.getAsInt() + " s";
             String reason = limited ? "its maximum transaction timeout" : whose;
-            notes.add(new Origin.Note(at.file(), at.line(), "has a " + which + ", which is " + reason + "; a new "
+            notes.add(new Origin.Note(at.file(), at.line(), "has a " + which + ", which is " + reason + ". A new "
                     + "server of another kind gets that for all its applications", Origin.Subject.TIMEOUT)
                     .withBrief("the " + which + " is " + reason));
         }
@@ -63,7 +63,7 @@ final class RuntimeSettings {
         properties.put(name, value);
         if (STARTUP.matcher(name).matches()) {
             lose(name, TargetServer.LIBERTY.others());
-            note(at, "has the JVM property " + name + "=" + value + ", which only liberty-jvm.options sets; add it to "
+            note(at, "has the JVM property " + name + "=" + value + ", which only liberty-jvm.options sets. Add it to "
                     + "Payara's JVM options or WildFly's JAVA_OPTS");
         }
     }

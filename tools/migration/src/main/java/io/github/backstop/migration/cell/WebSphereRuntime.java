@@ -27,18 +27,18 @@ final class WebSphereRuntime {
                 transactions.source());
         if (!value(transactions, "transactionLogDirectory").isEmpty()) {
             settings.note(transactions.source(), "has transactionLogDirectory="
-                    + value(transactions, "transactionLogDirectory") + ", which is not carried over; let WebSphere "
+                    + value(transactions, "transactionLogDirectory") + ", which is not carried over. Let WebSphere "
                     + "end its transactions, and keep the new server's log on storage that is as safe");
         }
         if (transactions.get("acceptHeuristicHazard").equals("true")) {
-            settings.note(transactions.source(), "has acceptHeuristicHazard=true, which is not carried over; check "
+            settings.note(transactions.source(), "has acceptHeuristicHazard=true, which is not carried over. Check "
                     + "how the new server treats a resource without XA in a transaction with others");
         }
         server.descendants("jvmEntries").forEach(this::jvm);
         server.descendants("environment").forEach(entry -> {
             settings.lose(entry.get("name"), TargetServer.ALL);
             settings.note(entry.source(), "sets the environment variable " + entry.get("name")
-                    + ", which is not carried over; set it for the new server");
+                    + ", which is not carried over. Set it for the new server");
         });
     }
 
@@ -64,7 +64,7 @@ final class WebSphereRuntime {
                 .isEmpty()))
                 .forEach(others::add);
         if (!others.isEmpty()) {
-            settings.note(jvm.source(), "has the JVM options " + others + ", which are not carried over; give the new "
+            settings.note(jvm.source(), "has the JVM options " + others + ", which are not carried over. Give the new "
                     + "server those that it needs");
         }
     }
@@ -76,7 +76,7 @@ final class WebSphereRuntime {
             if (binding.is("StringNameSpaceBinding")) {
                 settings.bind(names, value(binding, "stringToBind"), binding.source());
             } else {
-                settings.leave(names, "it is of the kind " + binding.kind() + "; bind it yourself", binding.source());
+                settings.leave(names, "it is of the kind " + binding.kind() + ". Bind it yourself", binding.source());
             }
         }
     }

@@ -16,7 +16,7 @@ final class WildFlyRecovery {
     static List<Origin.Note> gaps(Entry adapter, String transactions, List<Entry> resources,
                                   UnaryOperator<String> values) {
         if (transactions.matches("(?i)(No|Local)Transaction")) {
-            return List.of(note(adapter, "the ports of an adapter with " + transactions + "; give it XATransaction"));
+            return List.of(note(adapter, "the ports of an adapter with " + transactions + ". Give it XATransaction"));
         }
         List<Origin.Note> gaps = new ArrayList<>();
         for (Entry resource : resources) {
@@ -25,9 +25,9 @@ final class WildFlyRecovery {
                 continue;
             }
             if (values.apply(resource.get("no-recovery")).equals("true")) {
-                gaps.add(note(resource, "this factory; remove its no-recovery"));
+                gaps.add(note(resource, "this factory. Remove its no-recovery"));
             } else if (!hasLogin(resource)) {
-                gaps.add(note(resource, "this factory; give it recovery-username and recovery-password"));
+                gaps.add(note(resource, "this factory. Give it recovery-username and recovery-password"));
             }
         }
         return List.copyOf(gaps);

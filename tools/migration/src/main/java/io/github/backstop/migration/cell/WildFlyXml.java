@@ -30,8 +30,8 @@ final class WildFlyXml {
         List<XmlElement> profiles = root.descendants("profile")
                 .filter(profile -> profile.descendants("resource-adapter").findAny().isPresent()).toList();
         if (profiles.size() > 1) {
-            throw new UnreadableInputException(profiles.get(1).source(), "several profiles have resource adapters; "
-                    + "pass a copy with one of them");
+            throw new UnreadableInputException(profiles.get(1).source(), "several profiles have resource adapters. "
+                    + "Pass a copy with one of them");
         }
         WildFlyXml reader = new WildFlyXml();
         root.children("system-properties").flatMap(all -> all.children("property")).forEach(property -> reader.model

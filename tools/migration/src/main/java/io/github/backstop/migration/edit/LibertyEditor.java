@@ -122,7 +122,7 @@ public final class LibertyEditor implements ConfigEditor {
             } else if (element.name.equals("jmsActivationSpec")) {
                 specifications.computeIfAbsent(element.get("id"), id -> new ArrayList<>()).add(at);
             } else if (properties(at).findAny().isPresent() && !element.name.startsWith("jms")) {
-                note(at, "uses IBM's adapter in the element " + element.name + "; Backstop needs a jmsActivationSpec, "
+                note(at, "uses IBM's adapter in the element " + element.name + ". Backstop needs a jmsActivationSpec, "
                         + "jmsConnectionFactory, jmsQueue or jmsTopic");
             }
             properties(at).forEach(properties -> convert(at, properties));
@@ -140,7 +140,7 @@ public final class LibertyEditor implements ConfigEditor {
                     && LibertyLocations.isLocationOf(at.element().get("location"), file, alone)).toList();
             if (own.isEmpty()) {
                 notes.add(new Origin.Note(main.getFileName(), 1, ClassFile.oneLine("must show IBM MQ's classes to "
-                        + file + ", or its messages fail; declare it in an application element whose classloader has "
+                        + file + ", or its messages fail. Declare it in an application element whose classloader has "
                         + PROVIDERS + "=\"backstop\"")));
             }
             for (Located at : own) {
@@ -156,7 +156,7 @@ public final class LibertyEditor implements ConfigEditor {
             providers.merge(loader, "backstop", (others, ours) -> others + "," + ours);
             String visibility = loader.setting("apiTypeVisibility");
             if (!visibility.isEmpty()) {
-                note(at, "takes IBM MQ's classes from the adapter, which must see the same APIs; give the "
+                note(at, "takes IBM MQ's classes from the adapter, which must see the same APIs. Give the "
                         + "resourceAdapter <classloader apiTypeVisibility=\"" + visibility + "\"/>");
             }
         }
@@ -168,7 +168,7 @@ public final class LibertyEditor implements ConfigEditor {
             }
             if (LibertyFeatures.isTooOld(feature.text())) {
                 note(at, "has the feature " + feature.text() + ", which does not go with Backstop's "
-                        + LibertyFeatures.ofAdapter(namespace) + "; raise the server's features to that level");
+                        + LibertyFeatures.ofAdapter(namespace) + ". Raise the server's features to that level");
             }
         }
 
@@ -184,18 +184,18 @@ public final class LibertyEditor implements ConfigEditor {
             for (String name : properties.attributeNames()) {
                 String value = properties.get(name);
                 if (LibertyDuration.isDuration(name) && value.contains("${")) {
-                    note(at, "has " + name + "=" + value + "; give that variable milliseconds without a unit");
+                    note(at, "has " + name + "=" + value + ". Give that variable milliseconds without a unit");
                 } else if (LibertyDuration.isDuration(name)) {
                     properties.set(name, LibertyDuration.millis(value));
                 } else if (name.equalsIgnoreCase("subscriptionDurability") && value.endsWith("Shared")) {
                     properties.set(name, value.replace("Shared", ""));
                     properties.set("sharedSubscription", "true");
                 } else if (name.equalsIgnoreCase("startupRetryCount") && !value.equals("0")) {
-                    note(at, "keeps startupRetryCount, which has no effect; a port retries a failed start by "
+                    note(at, "keeps startupRetryCount, which has no effect. A port retries a failed start by "
                             + "reconnectionRetryCount");
                 }
                 if (production && ProductionProfile.isOverriddenBy(name)) {
-                    note(at, "keeps " + name + ", which overrides the profile; remove it");
+                    note(at, "keeps " + name + ", which overrides the profile. Remove it");
                 }
             }
         }
@@ -286,13 +286,13 @@ public final class LibertyEditor implements ConfigEditor {
         }
 
         private void noteLimit(Located at) {
-            note(at, "has maxEndpoints=" + at.element().setting(LIMIT) + "; keep maxPoolDepth at or below it, here "
+            note(at, "has maxEndpoints=" + at.element().setting(LIMIT) + ". Keep maxPoolDepth at or below it, here "
                     + "and in each bean");
         }
 
         private void noteConcurrency(Located at) {
             properties(at).forEach(own -> note(at, "had maxConcurrency=" + own.setting(CONCURRENCY)
-                    + "; keep maxPoolDepth at or below it, here and in each bean"));
+                    + ". Keep maxPoolDepth at or below it, here and in each bean"));
         }
 
         private void addDefault(List<Located> parts, String name, String value) {
@@ -306,7 +306,7 @@ public final class LibertyEditor implements ConfigEditor {
 
         private void noteIfConditional(List<Located> parts, List<Located> setters, String name, String value) {
             if (setters.size() < parts.size() && setters.stream().allMatch(at -> at.file().conditional())) {
-                note(setters.get(0), "sets " + name + " only where this file is included; elsewhere, set it to "
+                note(setters.get(0), "sets " + name + " only where this file is included. Elsewhere, set it to "
                         + value + " as on IBM's adapter");
             }
         }

@@ -87,8 +87,8 @@ public final class WildFlyEditor implements ConfigEditor {
             adapter.properties().stream().filter(name -> name.equals("startupRetryCount")
                     || (production && ProductionProfile.isOverriddenBy(name))).sorted().forEach(name -> notes.add(
                     new Origin.Note(main.getFileName(), adapter.line(), "keeps " + name + (name.startsWith("startup")
-                            ? ", which has no effect; a port retries a failed start by reconnectionRetryCount"
-                            : ", which overrides the profile; remove it"))));
+                            ? ", which has no effect. A port retries a failed start by reconnectionRetryCount"
+                            : ", which overrides the profile. Remove it"))));
         }
         return Edits.of(main.getParent(), changed, "replace IBM's archive under its own name: " + adapters.stream()
                 .map(adapter -> "deploy --force " + deployment(adapter, namespace)).distinct()

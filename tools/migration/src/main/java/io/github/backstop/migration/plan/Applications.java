@@ -54,8 +54,8 @@ final class Applications {
             String has = subject + " already has " + own;
             findings.add(new Finding(Kind.APPLICATION, module.source(), has + ". The new descriptors replace or hide "
                     + "them, and a replaced one stays in the copy as *.original. The ports and references that "
-                    + "report.txt lists are carried over; merge only other settings. Roles are kept",
-                    has + ", which the copy replaces; merge any settings besides ports and references"));
+                    + "report.txt lists are carried over. Merge only other settings. Roles are kept",
+                    has + ", which the copy replaces. Merge any settings besides ports and references"));
         }
         return new ModulePlan(module, references);
     }
@@ -78,8 +78,8 @@ final class Applications {
         findings.add(Kind.REFERENCE, reference.source(), subject + " binds reference " + reference.name() + " to "
                 + reference.jndiName() + (reference.alias().isEmpty() ? "" : " with alias " + reference.alias())
                 + (isolation.isEmpty() ? "" : " at " + isolation)
-                + ", which is not an IBM MQ resource or a data source of this server; "
-                + (bind ? "create it under that name before you deploy" : "if it is a resource, create and bind it"));
+                + ", which is not an IBM MQ resource or a data source of this server. "
+                + (bind ? "Create it under that name before you deploy" : "If it is a resource, create and bind it"));
         return bind ? Optional.of(new BoundReference(reference, reference.jndiName(), Target.OTHER)) : Optional.empty();
     }
 }

@@ -118,26 +118,26 @@ final class Attributes {
     }
 
     void reportRemaining() {
-        reportRemaining("look for an equivalent in docs/reference/properties.md");
+        reportRemaining("Look for an equivalent in docs/reference/properties.md");
     }
 
     void reportRemaining(String usualRemedy) {
         assumed.forEach(remaining::remove);
         remaining.forEach((name, value) -> findings.add(jndiName, new Finding(Kind.NO_EQUIVALENT,
                 overriddenAt.getOrDefault(name, source), subject + " has " + name + "=" + value
-                        + ", which is not carried over; " + remedy(name, usualRemedy))));
+                        + ", which is not carried over. " + remedy(name, usualRemedy))));
     }
 
     private static String remedy(String name, String usual) {
         if (name.matches("(connection|session|thread)Pool\\..*")) {
-            return "tune the new server's pool if you need it";
+            return "Tune the new server's pool if you need it";
         } else if (name.matches("sslCRL|sslCertStores")) {
-            return "revoked certificates are accepted until you turn on the JVM's checks, see "
+            return "Revoked certificates are accepted until you turn on the JVM's checks, see "
                     + "docs/reference/connections.md";
         } else if (name.startsWith("clientReconnect")) {
-            return "ports and pools reconnect by themselves, see recoveryRetries";
+            return "Ports and pools reconnect by themselves, see recoveryRetries";
         } else if (name.matches("(?i)(SERVER.SESSION.POOL|MQJMS.?POOLING|poolTimeout).*")) {
-            return "a port keeps its sessions and its connection for as long as it runs";
+            return "A port keeps its sessions and its connection for as long as it runs";
         }
         return usual;
     }

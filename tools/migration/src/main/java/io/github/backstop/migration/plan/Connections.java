@@ -43,7 +43,7 @@ final class Connections {
         put(properties, "transportType", transport);
         put(properties, "arbitraryProperties", from.take("arbitraryProperties"));
         if (transport.startsWith("BINDINGS")) {
-            from.report(Kind.EXTERNAL_FILE, "has transportType=" + transport + "; put IBM's mqjbnd library on the new "
+            from.report(Kind.EXTERNAL_FILE, "has transportType=" + transport + ". Put IBM's mqjbnd library on the new "
                     + "server's java.library.path");
         }
         return properties;
@@ -54,10 +54,10 @@ final class Connections {
         String transport = from.take("transportType");
         if (!transport.equals("CLIENT") && !(hasAddress && transport.matches("|BINDINGS_THEN_CLIENT"))) {
             from.report(Kind.BINDINGS_TRANSPORT, "has transportType " + (transport.isEmpty() ? "BINDINGS" : transport)
-                    + " and becomes a client connection; set hostName, port and channel of a server connection "
+                    + " and becomes a client connection. Set hostName, port and channel of a server connection "
                     + "channel, or transportType=BINDINGS if the queue manager is on the new server's host");
         } else if (!hasAddress) {
-            from.report(Kind.NOT_FOUND, "names no host, which means localhost; set hostName");
+            from.report(Kind.NOT_FOUND, "names no host, which means localhost. Set hostName");
         }
     }
 
@@ -74,7 +74,7 @@ final class Connections {
         if (port.isEmpty() || port.contains("${") || Numbers.isIn(port, 1, 65_535)) {
             put(properties, "port", port);
         } else {
-            from.report(Kind.VALUE_NOT_ALLOWED, "has port=" + port + ", which is not 1 to 65535; it is left out");
+            from.report(Kind.VALUE_NOT_ALLOWED, "has port=" + port + ", which is not 1 to 65535. It is left out");
         }
     }
 }

@@ -113,7 +113,7 @@ final class DataSources {
         credentials.unresolved(jndiName, from, properties, secrets);
         Optional<DatabaseVendor> vendor = DatabaseVendor.of(className);
         if (vendor.isEmpty()) {
-            from.report(Finding.Kind.DATA_SOURCE, "has a driver that Backstop does not know; give it a socket timeout, "
+            from.report(Finding.Kind.DATA_SOURCE, "has a driver that Backstop does not know. Give it a socket timeout, "
                     + "and turn on connection validation on Payara and WildFly");
         } else if (xa) {
             addTimeouts(from, vendor.get(), properties, new DriverTimeouts(vendor.get(), driver, properties, secrets));
@@ -121,8 +121,8 @@ final class DataSources {
         int maximum = Numbers.isIn(from.peek(POOL_SIZE), 1, Integer.MAX_VALUE)
                 ? Integer.parseInt(from.take(POOL_SIZE)) : 10;
         Stream.of(Rules.DATA_SOURCE, Rules.POOLS).forEach(rules -> Rule.apply(rules, from));
-        from.reportRemaining("set it on the new server's data source if you need it");
-        from.report(Finding.Kind.DATA_SOURCE, isolation.isEmpty() ? "gets the new server's isolation level; check it, "
+        from.reportRemaining("Set it on the new server's data source if you need it");
+        from.report(Finding.Kind.DATA_SOURCE, isolation.isEmpty() ? "gets the new server's isolation level. Check it, "
                 + "because WebSphere chose one for each database" : "gets " + isolation + " as " + jndiName);
         XaWrapper.of(className, TargetServer.PAYARA).filter(any -> xa)
                 .ifPresent(wrapper -> advise(from, className, wrapper));
@@ -140,11 +140,11 @@ final class DataSources {
             }
         }
         if (!added.isEmpty()) {
-            from.report(Finding.Kind.DATA_SOURCE, "gets " + added + "; raise that if a statement may take longer");
+            from.report(Finding.Kind.DATA_SOURCE, "gets " + added + ". Raise that if a statement may take longer");
         }
         if (!refused.isEmpty()) {
             from.report(Finding.Kind.NO_EQUIVALENT, "needs " + refused + ", or a silent network holds a delivery for "
-                    + "ever; add that to its URL or its driver's settings");
+                    + "ever. Add that to its URL or its driver's settings");
         }
     }
 
@@ -156,7 +156,7 @@ final class DataSources {
     private static void advise(Attributes from, String driver, XaWrapper wrapper) {
         wrapper.advice(driver).ifPresent(advice -> from.report(Finding.Kind.DATA_SOURCE, advice));
         if (wrapper.original().isEmpty()) {
-            from.report(Finding.Kind.EXTERNAL_FILE, "needs " + wrapper.path() + "; copy it from the distribution's "
+            from.report(Finding.Kind.EXTERNAL_FILE, "needs " + wrapper.path() + ". Copy it from the distribution's "
                     + "directory deploy");
         }
     }
@@ -176,13 +176,13 @@ final class DataSources {
                 properties.put(name, from.take(attribute));
                 from.report(Finding.Kind.DRIVER_PROPERTY, "has the property " + name + (driver.isRead()
                         ? ", which its driver does not have" : ", and its driver could not be read to look for that")
-                        + ". It is carried over, as it may secure the connection; remove it unless it is the "
+                        + ". It is carried over, as it may secure the connection. Remove it unless it is the "
                         + "driver's, or WildFly and Backstop's wrapper refuse every connection");
             }
         }
         if (!switchedOff.isEmpty()) {
-            from.report(Finding.Kind.DATA_SOURCE, "has WebSphere's own properties " + switchedOff + " set to false; "
-                    + "they are left out");
+            from.report(Finding.Kind.DATA_SOURCE, "has WebSphere's own properties " + switchedOff + " set to false. "
+                    + "They are left out");
         }
         return properties;
     }

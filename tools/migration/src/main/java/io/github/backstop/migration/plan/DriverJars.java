@@ -32,8 +32,8 @@ final class DriverJars {
             DriverJar jar = byLocation.computeIfAbsent(location, this::find);
             boolean required = jars.isEmpty();
             if (jar.original().isEmpty()) {
-                from.report(Kind.EXTERNAL_FILE, "uses " + location + ", which is not a readable jar on this machine; "
-                        + (required ? "copy the driver to " + jar.path() : "install it too if the driver needs it"));
+                from.report(Kind.EXTERNAL_FILE, "uses " + location + ", which is not a readable jar on this machine. "
+                        + (required ? "Copy the driver to " + jar.path() : "Install it too if the driver needs it"));
             }
             if (required || jar.original().isPresent()) {
                 jars.add(jar);

@@ -67,7 +67,7 @@ record MigratedServer(ServerResources resources, Map<BeanBinding, PortPlan> port
     public Optional<String> gap(BeanBinding bean) {
         PortPlan port = ports.get(bean);
         if (port == null) {
-            return Optional.of(" without a listener port or an IBM MQ activation specification; bind it and migrate "
+            return Optional.of(" without a listener port or an IBM MQ activation specification. Bind it and migrate "
                     + "again");
         }
         boolean hasDestination = port.namesItsDestination() || port.activation().containsKey("queueName")
@@ -75,7 +75,7 @@ record MigratedServer(ServerResources resources, Map<BeanBinding, PortPlan> port
         if (port.lookups().containsKey(PortPlan.FACTORY) && hasDestination) {
             return Optional.empty();
         }
-        return Optional.of(", whose port " + port.name() + " lacks an IBM MQ connection factory or a destination; see "
+        return Optional.of(", whose port " + port.name() + " lacks an IBM MQ connection factory or a destination. See "
                 + "the findings");
     }
 

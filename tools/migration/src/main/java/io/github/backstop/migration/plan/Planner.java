@@ -127,7 +127,7 @@ public final class Planner {
                 .orElse(null);
         if (beans.isEmpty()) {
             findings.add(Kind.PORT_WITHOUT_BEAN, port.source(), "listener port " + port.name() + " has no bean in the "
-                    + "applications of the cell, so no descriptor names it; bind one, or drop the port");
+                    + "applications of the cell, so no descriptor names it. Bind one, or drop the port");
         }
         Map<String, String> activation = new LinkedHashMap<>();
         activation.put("listenerPort", port.name());
@@ -164,13 +164,13 @@ public final class Planner {
     private void foreign(ListenerPortConfig port, Resource factory) {
         if (factory.isEmbedded()) {
             findings.add(Kind.EMBEDDED_SERVER, factory.source(), "listener port " + port.name() + " uses WebSphere's "
-                    + "embedded JMS server, which ends with WebSphere; give it a queue manager with its queues, and "
+                    + "embedded JMS server, which ends with WebSphere. Give it a queue manager with its queues, and "
                     + "set hostName, port and channel. That server moved a message at its fifth failure, which "
                     + "backoutThreshold=5 of the port does from now on");
         } else {
             findings.add(Kind.OTHER_PROVIDER, factory.source(), "listener port " + port.name() + " uses "
                     + factory.kind() + " " + factory.jndiName() + " (" + factory.get("externalJNDIName")
-                    + ") of another provider; wrap its resource adapter (delegateClass), see "
+                    + ") of another provider. Wrap its resource adapter (delegateClass), see "
                     + "docs/reference/other-providers.md");
         }
     }
@@ -181,16 +181,16 @@ public final class Planner {
         String subject = "bean " + bean.bean() + " of " + bean.application() + "/" + bean.module();
         if (bean.bean().isEmpty()) {
             findings.add(Kind.BEAN_WITHOUT_PORT, bean.source(), "the bean that is bound to listener port " + bean.port()
-                    + " is not in ejb-jar.xml; name it in the descriptors by hand");
+                    + " is not in ejb-jar.xml. Name it in the descriptors by hand");
         } else if (bean.port().isEmpty() && bean.activationSpec().isEmpty()) {
             findings.add(Kind.BEAN_WITHOUT_PORT, bean.source(), subject + " is bound to neither a listener port nor "
-                    + "an activation specification; bind it and migrate again");
+                    + "an activation specification. Bind it and migrate again");
         } else if (bean.port().isEmpty()) {
             specification = resources.require("activation specification", bean.activationSpec(), subject, bean.source())
                     .filter(resource -> resource.isMq() && resource.isActivationSpec());
             if (specification.isEmpty()) {
                 findings.add(Kind.ACTIVATION_SPECIFICATION, bean.source(), subject + " gets no listener port, because "
-                        + bean.activationSpec() + " is not an IBM MQ activation specification; bind it by hand");
+                        + bean.activationSpec() + " is not an IBM MQ activation specification. Bind it by hand");
             }
         } else if (!portNames.contains(bean.port())) {
             findings.add(Kind.BEAN_WITHOUT_PORT, bean.source(), subject + " wants listener port " + bean.port()
@@ -214,7 +214,7 @@ public final class Planner {
         }
         texts.stream().filter(cell.origin()::isUnresolved).forEach(text -> findings.add(Kind.EXPRESSION,
                 server.source(), text + " has a variable that the input does not resolve. It is written with $_{ so "
-                        + "that the new server does not expand it; define the variable or write its value"));
+                        + "that the new server does not expand it. Define the variable or write its value"));
     }
 
     private void members() {
@@ -225,7 +225,7 @@ public final class Planner {
             if (other.cluster().equals(server.cluster()) && !names(other).equals(names(server))) {
                 findings.add(Kind.MEMBERS_DIFFER, server.source(), "member " + server.path() + " of cluster "
                         + server.cluster() + " has listener ports " + names(server) + ", member " + other.path()
-                        + " has " + names(other) + "; each is converted separately");
+                        + " has " + names(other) + ". Each is converted separately");
             }
         }
     }

@@ -54,7 +54,7 @@ final class PortSettingsPlan {
         if (most != null && !most.equals("1")) {
             findings.add(Kind.BATCH, port.source(), "listener port " + port.name() + " has maxMessages " + most
                     + ", but now delivers each message singly, because JPA can silently lose updates in a batch. For "
-                    + "batches, set maximumMessages=" + most + "; a bean that can see a persistence.xml gets none. "
+                    + "batches, set maximumMessages=" + most + ". A bean that can see a persistence.xml gets none. "
                     + withoutTransaction(activation(server)));
         }
     }
@@ -67,7 +67,7 @@ final class PortSettingsPlan {
             return "A bean without a container transaction gets its messages singly";
         }
         return "A bean without a container transaction gets its whole batch again after a failure, so good messages "
-                + "are repeated and can be moved with a bad one; set maximumMessages=1 for it";
+                + "are repeated and can be moved with a bad one. Set maximumMessages=1 for it";
     }
 
     /** What has no equivalent, once for a server. */
@@ -97,7 +97,7 @@ final class PortSettingsPlan {
             settings.put(ours, value);
         } else {
             findings.add(Kind.VALUE_NOT_ALLOWED, source, theirs + "=" + value + " is not allowed: " + least + " to "
-                    + Integer.MAX_VALUE + "; it is left out, and " + ours + " has its default");
+                    + Integer.MAX_VALUE + ". It is left out, and " + ours + " has its default");
         }
     }
 }

@@ -83,7 +83,7 @@ final class ServerResources {
         cell.beans(server).stream().filter(bean -> origin.type() == Origin.Type.WILDFLY
                 && !bean.activationSpec().isEmpty()).forEach(bean -> reportKept(bean.properties(), bean.source()));
         defined.values().stream().flatMap(own -> own.inApplication().stream()).forEach(one -> findings.add(Kind.EDITED,
-                new Source(one.file(), 1), "only the copy in apps/ defines " + one.name() + " on Backstop; to use the "
+                new Source(one.file(), 1), "only the copy in apps/ defines " + one.name() + " on Backstop. To use the "
                         + "edited files, change the definition as docs/reference/existing-applications.md describes"));
     }
 
@@ -104,7 +104,7 @@ final class ServerResources {
         // every profile has embedded Derby databases for WebSphere's own timers and samples
         if (!resource.get("provider.implementationClassName").startsWith("org.apache.derby.jdbc.Embedded")) {
             findings.add(Kind.NOT_MIGRATED, resource.source(), subject + " is not migrated: " + reason
-                    + "; report.txt lists its attributes, in case you need to create it");
+                    + ". Its attributes are in report.txt, in case you need to create it");
         }
         findings.remark(subject + ": " + resource.values() + " (not migrated)");
     }
@@ -124,7 +124,7 @@ final class ServerResources {
         Optional<Resource> found = find(jndiName);
         if (found.isEmpty()) {
             findings.add(Kind.NOT_FOUND, source, type + " " + (jndiName.isEmpty() ? "(none)" : jndiName) + " of " + user
-                    + " is defined at no scope that " + server.path() + " sees; define it and migrate again");
+                    + " is defined at no scope that " + server.path() + " sees. Define it and migrate again");
         }
         return found;
     }

@@ -94,7 +94,7 @@ final class SetupPlanner {
             TargetServer.LIBERTY.others().forEach(target ->
                     timeouts.computeIfPresent(target, (key, old) -> old == 0 ? 0 : Math.max(old, seconds)));
             findings.add(Finding.Kind.SERVER_SETTING, module.source(), "bean " + bean + " has its own transaction "
-                    + "timeout of " + seconds + " s, which only Liberty reads; Payara and WildFly get one timeout "
+                    + "timeout of " + seconds + " s, which only Liberty reads. Payara and WildFly get one timeout "
                     + "that is at least as long, for all their applications");
         });
     }
@@ -104,7 +104,7 @@ final class SetupPlanner {
         if (namespace != origin.namespace()) {
             findings.add(Finding.Kind.EDITED, server.source(), "the input is for " + origin.namespace() + ", so its "
                     + "own "
-                    + "files are not edited for " + namespace + "; use the files that are written anew");
+                    + "files are not edited for " + namespace + ". Use the files that are written anew");
             return Optional.empty();
         }
         if (!editor.recoveryGaps().isEmpty()) {

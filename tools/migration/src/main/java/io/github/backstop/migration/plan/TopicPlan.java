@@ -14,7 +14,7 @@ import java.util.Map;
  */
 final class TopicPlan {
     /** Only the old subscription has what is published until the port's first start, and both get what follows. */
-    static final String KEEP_BACKLOG = "; stop the publishers before the port first starts. If DISPLAY SUB(*) DEST "
+    static final String KEEP_BACKLOG = ". Stop the publishers before the port first starts. If DISPLAY SUB(*) DEST "
             + "then shows a new subscription beside the old one, run backstop queue-work PORT move OLD.QUEUE "
             + "NEW.QUEUE, and once the old queue is empty, DELETE SUB for the old one. Then start the publishers";
 
@@ -37,12 +37,12 @@ final class TopicPlan {
         if (PortKind.of(activation, false).needsOneSession()
                 && !settings.getOrDefault("maximumSessions", "1").equals("1")) {
             settings.put("maximumSessions", "1");
-            complain("has several sessions and NON.ASF.RECEIVE.TIMEOUT, where each session would get each publication; "
-                    + "it is written with one");
+            complain("has several sessions and NON.ASF.RECEIVE.TIMEOUT, where each session would get each publication. "
+                    + "It is written with one");
         }
         if (settings.remove("backoutThreshold") != null) {
             settings.remove("backoutRequeueQueue");
-            complain("moved publications at their fifth failure; set BOTHRESH and BOQNAME of the model queue "
+            complain("moved publications at their fifth failure. Set BOTHRESH and BOQNAME of the model queue "
                     + "that the topic object names");
         }
     }
@@ -59,12 +59,12 @@ final class TopicPlan {
                 + KEEP_BACKLOG);
         if (!activation.containsKey("clientId")) {
             activation.put("clientId", port.name());
-            complain("has a durable subscription, and its connection factory no client identifier; the port's name is "
+            complain("has a durable subscription, and its connection factory no client identifier. The port's name is "
                     + "written");
         }
         if (beans.size() > 1) {
             complain("has " + beans.size() + " beans, and bean " + bean.bean() + " a durable subscription, which only "
-                    + "one bean of a port can have; give each of the others a port with another name and clientId");
+                    + "one bean of a port can have. Give each of the others a port with another name and clientId");
         }
     }
 

@@ -45,8 +45,8 @@ final class Verdicts {
         ApplicationCheck check = new ApplicationCheck(facts, resources.origin, application, modules);
         Set<Change> changes = check.ofCode();
         resources.ownResources(application).stream().filter(own -> !own.isDataSource()).forEach(own -> changes.add(
-                new Change(own.source().file(), "defines " + own.jndiName() + " for itself, which is not carried over; "
-                        + "define it for the server, and migrate again").whenCalled()));
+                new Change(own.source().file(), "defines " + own.jndiName() + " for itself, which is not carried over. "
+                        + "Define it for the server, and migrate again").whenCalled()));
         changes.forEach(change -> report(application, change));
         application.contents().skippedBeans().notes().forEach(note -> report(application, note));
         if (application.archive().isEmpty()) {
@@ -62,10 +62,10 @@ final class Verdicts {
     private List<Change> keptFeatures() {
         List<String> features = resources.origin.liberty().features();
         Stream<String> foreign = features.stream().filter(LibertyFeatures::isForeign).map(feature -> feature
-                + ", which Open Liberty does not have; install it, or stay on the product that brings it");
+                + ", which Open Liberty does not have. Install it, or stay on the product that brings it");
         Stream<String> outdated = features.stream().filter(LibertyFeatures::needsNewVersion)
                 .filter(any -> namespace != resources.origin.namespace())
-                .map(feature -> feature + "; choose its version for " + namespace);
+                .map(feature -> feature + ". Choose its version for " + namespace);
         return Stream.concat(foreign, outdated).map(text -> new Change(Set.of(TargetServer.LIBERTY),
                 Path.of("liberty-server.xml"), "keeps the feature " + text)).toList();
     }

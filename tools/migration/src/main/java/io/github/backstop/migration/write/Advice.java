@@ -23,8 +23,8 @@ public final class Advice {
                     + "port stops if it cannot reach its queue manager " + reconnectionLimit(plan));
         }
         if (!onQueues(plan).isEmpty()) {
-            lines.add("BSTP2405I to outlast outages, consider --profile production, or retryFor=900 with BOTHRESH(0); "
-                    + "one session then keeps the order");
+            lines.add("BSTP2405I to outlast outages, consider --profile production, or retryFor=900 with BOTHRESH(0). "
+                    + "One session then keeps the order");
         }
         plan.edits().ifPresent(edits -> lines.add("BSTP2413I to stay on this kind of server, compare edited/ "
                 + "with " + edits.root() + ", copy it there, and " + edits.installation()
@@ -34,8 +34,8 @@ public final class Advice {
         clientChanges(plan).forEach(text -> lines.add("BSTP2420I " + text));
         if (plan.namespace() == Namespace.JAVAX) {
             lines.add("BSTP2406I the files are for javax: install backstop-javax.rar from backstop-*-extras.zip "
-                    + "on Open Liberty or WildFly 26, with Java 17 or later; "
-                    + "for Jakarta EE, migrate with --target jakarta");
+                    + "on Open Liberty or WildFly 26, with Java 17 or later. "
+                    + "For Jakarta EE, migrate with --target jakarta");
         }
         List<String> old = plan.origin().liberty().features().stream().filter(LibertyFeatures::isTooOldForConsole)
                 .toList();
@@ -54,7 +54,7 @@ public final class Advice {
         return List.of("while a database is down, good messages count as poison, as on the old server: they go to the "
                         + "backout queue at BOTHRESH, or stop the port at its limit of failures",
                 "a port that cannot reach its queue manager " + reconnectionLimit(plan)
-                        + " stops until an operator starts it; --profile production avoids both");
+                        + " stops until an operator starts it. Avoid both with --profile production");
     }
 
     private static String reconnectionLimit(ServerPlan plan) {
@@ -76,7 +76,7 @@ public final class Advice {
             return List.of();
         }
         return List.of("WebSphere before 9.0 replaced characters that a message's CCSID lacks, such as a euro sign in "
-                + "CCSID 500; reading or sending them now throws JMSCMQ1049. If you relied on that, set the system "
+                + "CCSID 500. Reading or sending them now throws JMSCMQ1049. If you relied on that, set the system "
                 + "property " + UNMAPPABLE_ACTION + "=REPLACE");
     }
 

@@ -48,7 +48,7 @@ final class Report {
         for (ApplicationPlan application : plan.applications()) {
             lines.add("application " + application.name() + ": " + (application.archive().isPresent()
                     ? "converted to apps/" + application.fileName()
-                    : "descriptors only, because the cell has no archive; pass it with --ear"));
+                    : "descriptors only, because the cell has no archive. Pass it with --ear"));
             application.modules().forEach(module -> lines.addAll(references(module)));
         }
         if (!plan.remarks().isEmpty()) {
@@ -83,7 +83,7 @@ final class Report {
     private static String entry(Placeholder secret) {
         String value = secret.defaultValue();
         boolean plain = value.matches("[\\w./:,-]*");
-        return "\n# " + Quoting.line(secret.description() + (plain ? "" : "; its default was " + value)) + "\n"
+        return "\n# " + Quoting.line(secret.description() + (plain ? "" : ". Its default was " + value)) + "\n"
                 + secret.variable() + "=" + (plain ? value : "") + "\n";
     }
 }

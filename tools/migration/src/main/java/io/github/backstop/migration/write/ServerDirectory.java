@@ -48,7 +48,7 @@ final class ServerDirectory implements AutoCloseable {
         Path drafted = Files.writeString(draft.resolve(DescriptionFile.NAME), text);
         if (isInTheWay(draft.relativize(drafted))) {
             throw new IOException(directory.resolve(DescriptionFile.NAME) + " differs from what this run would write, "
-                    + "and may hold your changes, so nothing there is replaced; edit that file instead, move it away, "
+                    + "and may hold your changes, so nothing there is replaced. Edit that file instead, move it away, "
                     + "or choose another output directory");
         }
     }
@@ -68,7 +68,7 @@ final class ServerDirectory implements AutoCloseable {
         for (Path name : inTheWay) {
             Path file = directory.resolve(name);
             if (Files.exists(file) && inputs.contains(file.toRealPath())) {
-                throw new IOException(file + " is also an input; choose another output directory");
+                throw new IOException(file + " is also an input. Choose another output directory");
             }
         }
         Path aside = unusedName();
