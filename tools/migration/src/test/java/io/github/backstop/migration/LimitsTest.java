@@ -135,19 +135,34 @@ class LimitsTest {
                 .contains("data.xml:1: application a.ear has a file that is too large to search whole");
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"apps/a.ear", "liberty-server.xml"})
-    void aFailedRunLeavesTheEarlierFilesAsTheyWere(String blocked, @TempDir Path directory) throws IOException {
-        Path ear = Files.write(directory.resolve("a.ear"), InputsTest.zip(Map.of("data", new byte[1])));
+    @Test
+    void aFailedRunLeavesTheEarlierFilesAsTheyWere(@TempDir Path directory) throws IOException {
         Path written = cell.output.resolve("a");
-        assertThat(cell.run(ear).exit()).isZero();
-        Files.delete(written.resolve(blocked));
-        Files.createDirectories(written.resolve(blocked).resolve("in the way"));
 
-        assertThat(cell.run(ear, "--target=javax").exit()).isOne();
+        assertThat(runAgainWithADirectoryAt("secrets.env", directory).exit()).isOne();
 
         assertThat(written.resolve("payara.sh")).exists();
         assertThat(written.resolve("report.txt")).content().doesNotContain("BSTP2406I");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"apps/a.ear", "liberty-server.xml"})
+    void aDirectoryInTheWayIsMovedAside(String blocked, @TempDir Path directory) throws IOException {
+        Path written = cell.output.resolve("a");
+
+        assertThat(runAgainWithADirectoryAt(blocked, directory).exit()).isZero();
+
+        assertThat(written.resolve(blocked)).isRegularFile();
+        assertThat(written.resolve("earlier-1").resolve(blocked).resolve("in the way")).isDirectory();
+    }
+
+    private TestCell.Run runAgainWithADirectoryAt(String blocked, Path directory) throws IOException {
+        Path ear = Files.write(directory.resolve("a.ear"), InputsTest.zip(Map.of("data", new byte[1])));
+        assertThat(cell.run(ear).exit()).isZero();
+        Path file = cell.output.resolve("a").resolve(blocked);
+        Files.delete(file);
+        Files.createDirectories(file.resolve("in the way"));
+        return cell.run(ear, "--target=javax");
     }
 
     @Test

@@ -99,7 +99,7 @@ class SecurityTest {
         assertThat(cell.run(cell.root).out()).contains("XMSC_PASSWORD", "token", "default-auth")
                 .doesNotContain("LEAKED");
         try (Stream<Path> files = Files.walk(cell.output)) {
-            assertThat(files.filter(Files::isRegularFile)).hasSize(15)
+            assertThat(files.filter(Files::isRegularFile)).hasSize(18)
                     .allSatisfy(file -> assertThat(file).content().doesNotContain("LEAKED"));
         }
     }
