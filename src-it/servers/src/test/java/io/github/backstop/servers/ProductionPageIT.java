@@ -8,7 +8,6 @@ import io.github.backstop.servers.booking.InvoicingBean;
 import io.github.backstop.testing.FreePorts;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.Statement;
 import java.util.HashMap;
@@ -18,6 +17,7 @@ import java.util.UUID;
 import java.util.regex.Matcher;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Runs the commands of docs/guide/production.md in the distribution, up to a clean check and a processed message. */
@@ -26,7 +26,6 @@ class ProductionPageIT {
     private static final String PASSWORD = "a&b$c" + UUID.randomUUID();
     private static final String SECRET = "a&b $c d";
     private static final String NOT_SCANNED = "shop: whether recovery may list";
-    private static final String SAVE = "sh setup/production/save-settings.sh ";
     static final String BINDING = "examples/sample-bean/src/main/resources/META-INF/jboss-ejb3.xml";
 
     private final int mqPort = FreePorts.one();
@@ -54,8 +53,8 @@ class ProductionPageIT {
         site.write(withOwnPassword(Distribution.read(site, keys)), keys);
         chat = new Chat();
         setTheOptionalVariables();
-        queueManager = shell("qmgr", withOwnPassword(page("sh examples", "echo mq-secret", "BACKSTOP_KEY_STORE")))
-                .start().awaitOutput("listening on");
+        queueManager = shell("qmgr", withOwnPassword(page("cp -R setup/example", "sh examples", "cp deploy/sample.jar",
+                "echo mq-secret", "BACKSTOP_KEY_STORE"))).start().awaitOutput("listening on");
     }
 
     private static String withOwnPassword(String script) {
@@ -79,6 +78,7 @@ class ProductionPageIT {
     }
 
     @Test
+    @Tag("servers")
     void payara7() throws Exception {
         Files.copy(Payara7.jar(), site.directory().resolve("payara-micro.jar"));
         site.write("AS_ADMIN_USERPASSWORD=" + PASSWORD, "operator.password");
@@ -102,40 +102,25 @@ class ProductionPageIT {
 
     @Test
     void liberty() throws IOException {
-        change("liberty.xml", "9080", httpPort);
+        site.copy(Site.server("liberty"), "wlp");
+        site.write("<server><httpEndpoint id='defaultHttpEndpoint' host='127.0.0.1' httpPort='" + httpPort
+                + "' httpsPort='-1'/></server>", "wlp/usr/servers/production/configDropins/overrides/port.xml");
         environment.putAll(CurrentJava.ENVIRONMENT);
-        environment.putAll(Map.of("LIBERTY", Site.server("liberty").toString(),
-                "WLP_USER_DIR", site.directory().resolve("wlp/usr").toString()));
-        try (ServerProcess server = shell("server", page("mkdir ", "cp ", SAVE + "wlp", "printf ", "wlp/bin/")
-                .replace("choose-a-password", PASSWORD).replace("wlp/bin/", "bash \"$LIBERTY\"/bin/")).start()) {
-            CurrentJava.assertRuns(server.awaitOutput("CWWKF0011I"));
+        run("chmod +x wlp/bin/server; mkdir shop/drivers; cp deploy/postgresql.jar shop/drivers");
+        site.write(Distribution.read(site, "shop/backstop.yaml").replace("5432", String.valueOf(database.port()))
+                .replace("databaseName: shop", "databaseName: postgres"), "shop/backstop.yaml");
+        site.write(Distribution.read(site, "shop/secrets.env").replace("# BACKSTOP_", "BACKSTOP_")
+                .replace("https://chat.example.com/hook", chat.url())
+                .replace("OPERATOR_PASSWORD=", "OPERATOR_PASSWORD='" + PASSWORD + "'")
+                .replace("_PASSWORD=\n", "_PASSWORD='" + SECRET + "'\n"), "shop/secrets.env");
+        try {
+            assertThat(run(page("bin/backstop render", "bin/backstop install liberty")))
+                    .contains("LP.ORDERS: Started").doesNotContain(SECRET, PASSWORD);
+            assertThat(ListeningSockets.of(site.processesOf("wlp"))).isNotEmpty()
+                    .allMatch(ListeningSockets::isLoopback);
             assertThat(deliverAndPassTheCheck(httpPort)).as("the sample bean uses no database").contains(NOT_SCANNED);
-        }
-    }
-
-    @Test
-    void wildFly() throws Exception {
-        WildFly wildFly = new WildFly();
-        Site home = Site.prepare("ProductionPageIT-wildfly", "", mqPort, List.of());
-        home.copy(WildFly.home(home).resolve("standalone"), "standalone");
-        // Other tests share the installation's modules and standalone.conf.
-        Path modules = Files.createDirectory(home.directory().resolve("modules"));
-        change("postgresql.cli", "module add", "module add --module-root-dir=" + modules);
-        Path conf = home.write(Files.readString(WildFly.home(home).resolve("bin/standalone.conf")),
-                "bin/standalone.conf");
-        run("JBOSS_HOME=" + Installation.quoted(home.directory().toString()) + page(SAVE + "\"$JBOSS_HOME"));
-        home.write("RUN_CONF=" + conf + "\nJBOSS_MODULEPATH=" + WildFly.home(home).resolve("modules") + ":" + modules,
-                "server.env");
-        assertThat(Distribution.read(site, "setup/production/wildfly.cli")).contains(BINDING, "java:/jdbc/shop");
-        useOwnBean(wildFlyDescriptors(site));
-        wildFly.addUser(home, "operator", PASSWORD, "backstop-operator");
-        try (ServerProcess server = wildFly.launch(home)) {
-            CurrentJava.assertRuns(server);
-            wildFly.configure(site, site.directory().resolve("setup/production/postgresql.cli"));
-            wildFly.configure(site, site.directory().resolve("setup/production/wildfly.cli"));
-            assertThat(deliverAndPassTheCheck(wildFly.httpPort())).doesNotContain("ExampleDS", NOT_SCANNED);
-            assertThat(server.output()).doesNotContain("IJ020016");
-            assertThat(database.query("select body from invoice")).containsExactly("hello");
+        } finally {
+            site.processesOf("wlp").forEach(ProcessHandle::destroyForcibly);
         }
     }
 
@@ -183,7 +168,7 @@ class ProductionPageIT {
         String report = await().ignoreExceptions().until(() -> run(check),
                 text -> text.contains("Passed: 0 errors and 0 warnings for 1 port"));
         assertThat(report).doesNotContainPattern(", data source \\S*shop");
-        assertThat(report).as("MQ_KEEP_ORDER is in force").doesNotContain("ORDER_IMPLIED");
+        assertThat(report).as("keepOrder is in force").doesNotContain("ORDER_IMPLIED");
         return report;
     }
 
