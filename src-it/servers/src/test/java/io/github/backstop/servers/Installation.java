@@ -100,6 +100,19 @@ final class Installation implements AutoCloseable {
         ProductionPageIT.wildFlyDescriptors(site).classes("", InvoicingBean.class).write(file("deploy/sample.jar"));
     }
 
+    /** Fills in this build's example for a server that the last release's guide has set up. */
+    void describeTheGuidesServer() throws IOException {
+        run("""
+                cp -R "$NEW"/setup/example shop; mkdir shop/drivers
+                cp deploy/sample.jar orders.p12 trust.p12 shop; cp deploy/postgresql.jar shop/drivers
+                for name in MQ_PASSWORD MQ_STORE_PASSWORD DB_PASSWORD OPERATOR_PASSWORD; do
+                  echo "$name='${!name}'"
+                done > shop/secrets.env""");
+        change(DescribedShop.FILE, "(1414)", "(" + site.mqPort() + ")");
+        change(DescribedShop.FILE, "5432", String.valueOf(database.port()));
+        change(DescribedShop.FILE, "databaseName: shop", "databaseName: postgres");
+    }
+
     /** Puts a relay between the queue manager and the servers that start from now on. */
     Relay relayToQueueManager() throws IOException {
         Relay relay = new Relay(site.mqPort());

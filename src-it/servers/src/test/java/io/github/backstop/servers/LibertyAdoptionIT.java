@@ -7,15 +7,16 @@ import static org.awaitility.Awaitility.await;
 import io.github.backstop.testing.FreePorts;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code install} takes over a Liberty that the last release's script has set up, and that has crashed. */
+/** {@code install} takes over a Liberty that the last release has set up, by either of its routes. */
 @Tag("domains")
 @Timeout(value = 30, unit = TimeUnit.MINUTES) // it may have to build that release
 class LibertyAdoptionIT {
@@ -23,27 +24,28 @@ class LibertyAdoptionIT {
     private static final String FILE = MigratedShop.OUTPUT + "/backstop.yaml";
 
     private final int httpPort = FreePorts.one();
-    private MigratedShop migrated;
     private Installation shop;
 
-    @BeforeEach
-    void installTheLastRelease(@TempDir Path temporary) throws Exception {
-        migrated = new MigratedShop(getClass().getSimpleName(), temporary, LastRelease.zip());
+    private MigratedShop runTheLastReleasesScript(Path temporary) throws Exception {
+        MigratedShop migrated = new MigratedShop(getClass().getSimpleName(), temporary, LastRelease.zip());
         shop = migrated.shop;
         shop.installLiberty(httpPort);
         migrated.migrate(" --profile production");
         migrated.handOverTheMqsc();
         migrated.run("sh setup/production/install.sh " + MigratedShop.OUTPUT + " liberty " + SERVER);
+        return migrated;
     }
 
     @AfterEach
     void end() throws Exception {
         killTheServer();
-        migrated.close();
+        shop.close();
     }
 
     @Test
-    void theStopsTheJournalTheSubscriptionAndAPreparedTransactionStay() throws Exception {
+    void aCrashedServerOfTheScriptKeepsItsStopSubscriptionAndPreparedTransaction(@TempDir Path temporary)
+            throws Exception {
+        MigratedShop migrated = runTheLastReleasesScript(temporary);
         ConsoleAccess console = shop.console(httpPort);
         await().ignoreExceptions().untilAsserted(() ->
                 assertThat(console.run("ports")).containsPattern("PricePort +(?i)started"));
@@ -59,17 +61,48 @@ class LibertyAdoptionIT {
         shop.change(FILE, "maximumSessions: 5", "maximumSessions: 4");
         assertThat(migrated.run(install + " --dry-run")).contains("Change adapter backstop (restarts the server)");
         migrated.killDuringAPrepare(this::killTheServer);
+        Instant adoption = Instant.now();
         assertThat(migrated.run(install + " || true")).contains("cannot see whether");
         assertThat(migrated.run(install + " --change-subscription")).contains("PricePort: Stopped by OPERATOR");
 
         await().untilAsserted(() -> assertThat(shop.database().query("select body from payment")).containsExactly("8"));
         assertThat(shop.database().inDoubt()).isEmpty();
-        assertThat(console.run("journal")).contains("PricePort", "stop");
+        assertThat(console.run("history --json --to " + adoption)).contains("PricePort");
         console.run("start PricePort");
         await().untilAsserted(() -> assertThat(shop.database().query("select body from price")).containsExactly("7"));
         await().pollInterval(Duration.ofSeconds(2)).untilAsserted(() -> assertThat(console.run("check"))
                 .contains("Passed: 0 errors and 0 warnings for 3 ports", "adapter " + Installation.RELEASE));
         assertThat(migrated.run(install)).contains("Nothing to change.").doesNotContain("Keep ");
+    }
+
+    @Test
+    void aRunningServerOfTheGuideKeepsItsIdsAndItsStop() throws Exception {
+        shop = new Installation(getClass().getSimpleName(), LastRelease.zip());
+        shop.installLiberty(httpPort);
+        shop.change("setup/production/liberty.xml", "sample/SampleBean", "sample/InvoicingBean");
+        shop.run(String.join("\n", shop.installedPage("guide/production.md", "Open Liberty"))
+                .replace("wlp/", "liberty/").replace("server run", "server start"));
+        ConsoleAccess console = shop.console(httpPort);
+        shop.queues().send("ORDERS", List.of("before"));
+        await().atMost(ServerProcess.LONGEST_START).untilAsserted(() ->
+                assertThat(shop.rows()).containsExactly("before"));
+        await().ignoreExceptions().untilAsserted(() -> console.run("stop LP.ORDERS"));
+        shop.queues().send("ORDERS", List.of("meanwhile"));
+
+        shop.describeTheGuidesServer();
+        String install = "\"$NEW\"/bin/backstop install liberty " + SERVER + " --file shop/backstop.yaml";
+        assertThat(shop.run(install + " || true")).contains("Nothing was changed", "adapter backstop: the server has");
+        assertThat(shop.run(install + " --overwrite || true")).contains("its own that sets OPERATOR_PASSWORD");
+        shop.run("sed -i /^OPERATOR_PASSWORD=/d " + SERVER + "/server.env");
+        assertThat(shop.run(install + " --overwrite")).contains("LP.ORDERS: Stopped by OPERATOR");
+
+        assertThat(shop.file(SERVER + "/server.xml")).content().contains("id=\"backstopFactory\"")
+                .doesNotContain("BACKSTOP_HOME");
+        console.run("start LP.ORDERS");
+        await().untilAsserted(() -> assertThat(shop.rows()).containsExactlyInAnyOrder("before", "meanwhile"));
+        await().pollInterval(Duration.ofSeconds(2)).untilAsserted(() -> assertThat(console.run("check"))
+                .contains("Passed: 0 errors and 0 warnings", "adapter " + Installation.RELEASE));
+        assertThat(shop.run(install)).contains("Nothing to change.").doesNotContain("Keep ");
     }
 
     private void killTheServer() {

@@ -106,17 +106,8 @@ class WildFlyAdoptionIT {
     }
 
     private void describeTheServer() throws IOException {
-        shop.run("""
-                cp -R "$NEW"/setup/example shop; mkdir shop/drivers
-                cp deploy/sample.jar orders.p12 trust.p12 shop; cp deploy/postgresql.jar shop/drivers
-                for name in MQ_PASSWORD MQ_STORE_PASSWORD DB_PASSWORD OPERATOR_PASSWORD; do
-                  echo "$name='${!name}'"
-                done > shop/secrets.env""");
-        String file = "shop/backstop.yaml";
-        shop.change(file, "(1414)", "(" + shop.site().mqPort() + ")");
-        shop.change(file, "5432", String.valueOf(shop.database().port()));
-        shop.change(file, "databaseName: shop", "databaseName: postgres");
-        shop.change(file, "\nports:", "\ndestinations:\n  jms/orders:\n    baseQueueName: ORDERS\nports:");
+        shop.describeTheGuidesServer();
+        shop.change(DescribedShop.FILE, "\nports:", "\ndestinations:\n  jms/orders:\n    baseQueueName: ORDERS\nports:");
     }
 
     private List<String> recoveryNames() throws IOException {
