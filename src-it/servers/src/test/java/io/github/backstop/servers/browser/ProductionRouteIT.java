@@ -14,27 +14,20 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayDeque;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
-import java.util.Queue;
 import java.util.concurrent.TimeUnit;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** A new user takes the domain of the first port through docs/guide/production.md. */
+/** A new user takes the domain of the first port through docs/guide/production.md, and goes on using its forms. */
 @Tag("domains")
 @Timeout(value = 20, unit = TimeUnit.MINUTES) // each step has a limit of its own
 class ProductionRouteIT {
     private static final String MQ_PASSWORD = "a&b $c:d=e";
-    private static final String SCRIPT = "sh setup/production/payara.sh";
-    private static final String OWN_PROPERTY = "resources.resource-adapter-config.backstop.property.applicationName=";
-    /** The edits of postgresql.conf and settings.sh, and the port's form. */
-    private static final int STEPS_WITHOUT_A_COMMAND = 3;
 
     private final Installation installation = new Installation();
     private final int mqPort = FreePorts.one();
@@ -47,40 +40,39 @@ class ProductionRouteIT {
     }
 
     @Test
-    void elevenStepsWithOneFormLeadToACleanCheck() throws Exception {
+    void fourStepsLeadToACleanCheckAndAFormsValueStays() throws Exception {
         makeTheFirstPort();
-        Queue<String> commands = commandsOfTheRoute();
-        assertThat(commands.size() + STEPS_WITHOUT_A_COMMAND).isLessThanOrEqualTo(11);
-
+        run(guide("cp -R setup/example"));
+        Files.copy(Installation.ARCHIVES.resolve("postgresql.jar"),
+                Files.createDirectories(home.resolve("shop/drivers")).resolve("postgresql.jar"));
         Path keys = home.resolve("examples/orders/setup/keys.sh");
         Files.writeString(keys, Files.readString(keys).replace("mq-secret", "'" + MQ_PASSWORD + "'"));
-        run(commands.remove());
-        run(commands.remove());
-        try (ServerProcess queueManager = command("qmgr", commands.remove()).start();
+        for (String start : List.of("sh examples", "cp deploy/sample.jar", "echo ")) {
+            run(guide(start));
+        }
+        try (ServerProcess queueManager = command("qmgr", guide("BACKSTOP_KEY_STORE")).start();
                 DatabaseServer database = DatabaseProduct.POSTGRESQL.create()) {
             queueManager.awaitOutput("listening on");
             database.sql("create table invoice (body text)");
-            editSettings(database);
-            mistakesChangeNothing();
-            assertThat(commands.remove()).as("the build has fetched it").contains("org.postgresql:postgresql");
-            Files.copy(Installation.ARCHIVES.resolve("postgresql.jar"), home.resolve("deploy/postgresql.jar"));
-            String script = commands.remove();
-            run(script);
-            installation.awaitConsole();
-            editThePort();
-            run(commands.remove());
-            String put = commands.remove();
+            fillIn(database);
+            // The tests' domains are not in the installation's directory.
+            String install = guide("bin/backstop install payara") + " '" + installation.server().domain() + "'";
+            String before = installation.server().domainXml();
+            assertThat(run("! " + install)).contains("sample.jar", "maximumRetries", "--overwrite");
+            assertThat(installation.server().domainXml()).isEqualTo(before);
+
+            run(install + " --overwrite");
+            String put = guide("bin/backstop put");
             run(put);
             awaitRows(database, "hello");
 
-            assertThat(run(commands.remove())).contains("Passed: 0 errors and 0 warnings for 1 port")
+            assertThat(run(guide("bin/backstop check --user"))).contains("Passed: 0 errors and 0 warnings for 1 port")
                     .doesNotContain("ORDER_IMPLIED");
-            assertThat(commands).isEmpty();
             assertThat(installation.server().domainXml())
                     .doesNotContain("$c:d", "store-secret", DatabaseServer.PASSWORD, "\"sample\"");
 
-            assertThat(run(script)).as("a second run").doesNotContain(" -> ");
-            assertThat(installation.server().domainXml()).contains("\"applicationName\" value=\"shop\"");
+            editThePort();
+            assertThat(run(install)).contains("LP.ORDERS: the server has keepOrder: true", "Nothing to change");
             run(put.replace("hello", "again"));
             awaitRows(database, "hello", "again");
         }
@@ -111,30 +103,26 @@ class ProductionRouteIT {
                 Files.writeString(home.resolve("password"), installation.password()).toString()));
     }
 
-    private Queue<String> commandsOfTheRoute() throws IOException {
-        String page = Files.readString(home.resolve("docs/guide/production.md"))
-                .replaceAll("(?s)## (A migrated application|Payara Micro).*?\n## ", "")
+    /** Returns the guide's first command that starts with this text. */
+    private String guide(String start) throws IOException {
+        return Files.readAllLines(Path.of("../../docs/guide/production.md")).stream()
+                .filter(line -> line.startsWith(start)).findFirst().orElseThrow()
                 .replace("1414", String.valueOf(mqPort)).replace("mq-secret", "'" + MQ_PASSWORD + "'");
-        return Pattern.compile("(?s)```sh\n(.*?)```").matcher(page).results().flatMap(block -> block.group(1).lines())
-                .collect(Collectors.toCollection(ArrayDeque::new));
     }
 
-    private void editSettings(DatabaseServer database) throws IOException {
-        Path settings = home.resolve("setup/production/settings.sh");
-        Files.writeString(settings, Files.readString(settings).replace("(1414)", "(" + mqPort + ")")
-                .replace("mq-secret", MQ_PASSWORD).replace("=5432", "=" + database.port())
-                .replace("DB_NAME=shop", "DB_NAME=" + database.product().databaseName)
-                .replace("'shop'", DatabaseServer.USER));
-    }
-
-    private void mistakesChangeNothing() throws Exception {
-        installation.server().asadmin("set", OWN_PROPERTY + "shop");
-        String before = installation.server().domainXml();
-
-        assertThat(run("! " + SCRIPT + " postgres")).contains("no file for the database postgres");
-        assertThat(run("! " + SCRIPT + " postgresql")).contains("deploy/postgresql.jar is missing");
-
-        assertThat(installation.server().domainXml()).isEqualTo(before);
+    private void fillIn(DatabaseServer database) throws IOException {
+        Path file = home.resolve("shop/backstop.yaml");
+        Files.writeString(file, Files.readString(file).replace("(1414)", "(" + mqPort + ")")
+                .replace("5432", String.valueOf(database.port()))
+                .replace("databaseName: shop", "databaseName: " + database.product().databaseName)
+                .replace("user: shop", "user: " + DatabaseServer.USER).replace("archive: ", "archive: ../")
+                .replace("sample.jar", "invoices.jar"));
+        Files.writeString(home.resolve("shop/secrets.env"), """
+                MQ_PASSWORD='%s'
+                MQ_STORE_PASSWORD='store-secret'
+                DB_PASSWORD='%s'
+                OPERATOR_PASSWORD='%s'
+                """.formatted(MQ_PASSWORD, DatabaseServer.PASSWORD, installation.password()));
     }
 
     private void editThePort() {
@@ -144,10 +132,9 @@ class ProductionRouteIT {
         browser.awaitTrue("the console's first page", "return document.getElementById('treeForm') !== null");
         browser.visit(console + "/jca/adminObjectEdit.jsf?name=lp/orders");
         browser.awaitTrue("the port's form", """
-                const row = [...document.querySelectorAll('input[type=text]')].find(e => e.value === 'maximumRetries')
+                const row = [...document.querySelectorAll('input[type=text]')].find(e => e.value === 'keepOrder')
                     .closest('tr').querySelectorAll('input[type=text]');
-                row[0].value = 'keepOrder';
-                row[1].value = 'false';
+                row[1].value = 'true';
                 document.querySelector('input[id$=saveButton]').click();
                 return true;""");
         browser.awaitTrue("the port to be saved", "return /successfully saved/i.test(document.body.innerText)");

@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 
 /** A new domain of a full Payara, which keeps its ports at a restart. */
@@ -36,28 +37,35 @@ final class RunningPayara implements AutoCloseable {
         return payara.adminPort();
     }
 
+    Path domain() {
+        return site.directory().resolve("domains/domain1");
+    }
+
     String domainXml() throws IOException {
-        return Files.readString(site.directory().resolve("domains/domain1/config/domain.xml"));
+        return Files.readString(domain().resolve("config/domain.xml"));
     }
 
     /** Returns the variables with which a shell's asadmin reaches this domain. */
     Map<String, String> shellVariables() {
         Path programs = Site.server("payara").resolve("bin");
-        assertThat(programs.resolve("asadmin").toFile().setExecutable(true)).isTrue();
+        assertThat(List.of(programs.resolve("asadmin"), programs.resolve("../glassfish/bin/asadmin")))
+                .allMatch(program -> program.toFile().setExecutable(true));
         return Map.of("PATH", programs + ":" + System.getenv("PATH"), "AS_ADMIN_PORT", String.valueOf(adminPort()));
     }
 
     String log() throws IOException {
-        return Files.readString(site.directory().resolve("domains/domain1/logs/server.log"),
-                StandardCharsets.ISO_8859_1);
+        return Files.readString(domain().resolve("logs/server.log"), StandardCharsets.ISO_8859_1);
     }
 
     String asadmin(Object... words) {
         return payara.asadmin(site, words);
     }
 
+    /** After a restart by install, the domain is no child of the first process. */
     @Override
     public void close() {
         process.close();
+        ProcessHandle.allProcesses().filter(one -> one.info().commandLine().orElse("").contains(domain() + "/lib"))
+                .forEach(ProcessHandle::destroyForcibly);
     }
 }
