@@ -9,6 +9,9 @@ import java.sql.SQLException;
 
 /** Makes an installation's queue manager check the password and grants of orders, and its database those of clerk. */
 final class CheckedLogins {
+    /** Begins each password, so that a search finds it however it is quoted. */
+    static final String SECRET = "Secret7";
+
     private final Path mqUsers;
     private Installation shop;
 

@@ -48,7 +48,7 @@ final class DescribedShop implements AutoCloseable {
     }
 
     private static String password(String name) {
-        return JourneyContract.SECRET + " $HOME:a=b'c&" + name;
+        return CheckedLogins.SECRET + " $HOME:a=b'c&" + name;
     }
 
     void setSecret(String name, String value) throws IOException {
@@ -115,7 +115,7 @@ final class DescribedShop implements AutoCloseable {
 
     /** Everybody can read the files with the commands' output, so this also finds a secret that was printed. */
     void assertOnlyTheOwnerReadsSecrets() {
-        assertThat(run("grep -rlF --exclude='*.[jrew]ar' -e " + JourneyContract.SECRET + " -e '" + Chat.HOOK
+        assertThat(run("grep -rlF --exclude='*.[jrew]ar' -e " + CheckedLogins.SECRET + " -e '" + Chat.HOOK
                 + "' . | grep -vxF -e ./setup/production/settings.sh -e ./examples/orders/setup/keys.sh").lines())
                 .isNotEmpty().allSatisfy(name -> assertThat(isPrivate(shop.file(name).normalize())).as(name).isTrue());
     }
@@ -135,7 +135,7 @@ final class DescribedShop implements AutoCloseable {
     String run(String script) {
         Command command = shop.freshShell(script);
         command.run();
-        assertThat(command.text()).doesNotContain(JourneyContract.SECRET);
+        assertThat(command.text()).doesNotContain(CheckedLogins.SECRET);
         return command.text();
     }
 

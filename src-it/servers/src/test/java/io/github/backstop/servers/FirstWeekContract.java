@@ -94,7 +94,7 @@ abstract class FirstWeekContract {
 
         assertThat(sparing(List.of(ORDERS, REFUNDS, RETURNS), () -> install(""))).contains("Nothing to change.")
                 .doesNotContain("Keep ");
-        assertThat(team.run("grep -rlF " + JourneyContract.SECRET + " " + server() + " --include=record.json "
+        assertThat(team.run("grep -rlF " + CheckedLogins.SECRET + " " + server() + " --include=record.json "
                 + "--include='*.xml' --include='*.log' || true")).as("files with a secret").isEmpty();
         team.assertOnlyTheOwnerReadsSecrets();
         afterTheWeek();

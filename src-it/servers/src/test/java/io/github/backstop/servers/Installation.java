@@ -202,13 +202,6 @@ final class Installation implements AutoCloseable {
         freshShell(String.join("\n", page(UPGRADING, "Replace the files"))).run();
     }
 
-    /** Takes that step on the way back, which keeps the newer scripts. */
-    void replaceTheFilesButScripts() throws IOException {
-        List<String> commands = page(UPGRADING, "Replace the files");
-        assertThat(commands.removeIf(line -> line.contains("payara.sh"))).isTrue();
-        freshShell(String.join("\n", commands)).run();
-    }
-
     /** Runs the manual's proof. */
     void proveUpgrade(int httpPort, int servers) throws IOException {
         set("BACKSTOP_URL", "http://127.0.0.1:" + httpPort + "/backstop");

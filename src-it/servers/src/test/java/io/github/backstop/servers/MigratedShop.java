@@ -46,7 +46,7 @@ final class MigratedShop implements AutoCloseable {
     }
 
     private static String password(String name) {
-        return JourneyContract.SECRET + " $HOME:a=b'c&" + name;
+        return CheckedLogins.SECRET + " $HOME:a=b'c&" + name;
     }
 
     private void writeCell() throws IOException {
@@ -105,7 +105,7 @@ final class MigratedShop implements AutoCloseable {
     String run(String script) {
         Command command = shop.freshShell(script);
         command.run();
-        assertThat(command.text()).doesNotContain(JourneyContract.SECRET);
+        assertThat(command.text()).doesNotContain(CheckedLogins.SECRET);
         return command.text();
     }
 

@@ -41,7 +41,7 @@ class PayaraFirstWeekIT extends FirstWeekContract {
     /** An administrator's setting outlasts an installation that is killed while its applications are disabled. */
     @Override
     void afterTheWeek() throws Exception {
-        assertThat(payara.environment()).doesNotContain(JourneyContract.SECRET, Chat.HOOK);
+        assertThat(payara.environment()).doesNotContain(CheckedLogins.SECRET, Chat.HOOK);
         shop.set("LC_ALL", "C.UTF-8");
         String nodeId = payara.nodeId();
         payara.run("asadmin set " + GuidePayara.PORT + "otherProperties=recoveryInterval=17");

@@ -21,10 +21,10 @@ class PayaraFourStepsIT extends FourStepsContract {
         String askAtOnce = " && bin/backstop ports --user operator --password-file password --url http://127.0.0.1:"
                 + httpPort() + "/backstop";
         String script = migrated.install("payara --overwrite");
-        assertThat(payara.start(script + askAtOnce)).doesNotContain(JourneyContract.SECRET);
+        assertThat(payara.start(script + askAtOnce)).doesNotContain(CheckedLogins.SECRET);
         assertThat(shop.file(GuidePayara.DOMAIN + "/config/domain.xml")).content()
-                .doesNotContain(JourneyContract.SECRET, "${ENV=", "\"sample\"", "lp/orders", "backstopPool");
-        assertThat(payara.environment()).doesNotContain(JourneyContract.SECRET);
+                .doesNotContain(CheckedLogins.SECRET, "${ENV=", "\"sample\"", "lp/orders", "backstopPool");
+        assertThat(payara.environment()).doesNotContain(CheckedLogins.SECRET);
     }
 
     @Override

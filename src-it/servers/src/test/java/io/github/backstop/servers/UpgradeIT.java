@@ -196,7 +196,7 @@ class UpgradeIT {
     private String goBack(String server) throws IOException {
         shop.run("unzip -q '" + released + "' -d earlier");
         shop.set("NEW", shop.file("earlier/backstop-" + VERSION));
-        shop.replaceTheFilesButScripts();
+        shop.replaceTheFiles();
         return String.join("\n", shop.page(Installation.UPGRADING, server));
     }
 

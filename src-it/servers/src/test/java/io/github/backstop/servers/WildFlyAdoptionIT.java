@@ -107,7 +107,8 @@ class WildFlyAdoptionIT {
 
     private void describeTheServer() throws IOException {
         shop.describeTheGuidesServer();
-        shop.change(DescribedShop.FILE, "\nports:", "\ndestinations:\n  jms/orders:\n    baseQueueName: ORDERS\nports:");
+        shop.change(DescribedShop.FILE, "\nports:",
+                "\ndestinations:\n  jms/orders:\n    baseQueueName: ORDERS\nports:");
     }
 
     private List<String> recoveryNames() throws IOException {

@@ -29,7 +29,7 @@ class WildFlyFourStepsIT extends FourStepsContract {
     void install() {
         runAndCheckSockets(migrated.install("wildfly --overwrite"), "wildfly");
         assertThat(shop.file("wildfly/standalone/configuration/standalone-full.xml")).content()
-                .doesNotContain(JourneyContract.SECRET, "sample.jar", "lp/orders");
+                .doesNotContain(CheckedLogins.SECRET, "sample.jar", "lp/orders");
     }
 
     @Override
