@@ -33,10 +33,18 @@ record InstallRecord(Optional<Release> installed, Optional<Release> previous, Li
         return new InstallRecord(Optional.of(found), previous, unfinished, variables);
     }
 
+    /** Returns what the server had before the next installation, or before those that did not end. */
+    Optional<Release> lastComplete() {
+        boolean hasSetPrevious = unfinished.stream().anyMatch(release -> !installed.equals(Optional.of(release))
+                && !previous.equals(Optional.of(release)));
+        return hasSetPrevious ? previous : installed;
+    }
+
     /** The way back is set now, so that it is the same after a kill as after the end. */
-    InstallRecord beginning(Release release, boolean goesBack, Set<String> changedVariables) {
+    InstallRecord beginning(Release release, Optional<Release> earlier, boolean goesBack,
+            Set<String> changedVariables) {
         boolean keepsPrevious = goesBack || installed.filter(release::equals).isPresent();
-        return new InstallRecord(installed, keepsPrevious ? previous : installed,
+        return new InstallRecord(installed, keepsPrevious ? previous : earlier,
                 Stream.concat(unfinished.stream(), Stream.of(release)).distinct().toList(),
                 variables.without(changedVariables));
     }

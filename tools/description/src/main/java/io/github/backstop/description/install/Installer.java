@@ -9,9 +9,11 @@ import io.github.backstop.description.server.ServerDriver;
 import io.github.backstop.description.server.Work;
 import java.io.Closeable;
 import java.io.IOException;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 
 /** Decides what an installation changes, and shows it. {@link Rollout} then does it. */
@@ -69,7 +71,7 @@ public final class Installer {
         Refusals refusals = new Refusals(options);
         refusals.ofUnknownResets(wanted.objects());
         refusals.ofPoolNames(wanted.objects(), server);
-        refusals.ofSubscriptions(installed, wanted);
+        refusals.ofSubscriptions(subscriptions(stored, installed, server), wanted);
         if (adoption) {
             refusals.ofUnseenSubscriptions(wanted, server);
         }
@@ -91,11 +93,30 @@ public final class Installer {
                 .run(record, wanted, work, goesBack);
     }
 
+    /** Returns those that the server may read. One from a change on the server counts if that can be replaced. */
+    private Set<Subscription> subscriptions(InstallRecord record, Release installed, Survey server)
+            throws IOException, InterruptedException, RefusedException {
+        Set<Subscription> all = new TreeSet<>(Comparator.comparing(Subscription::key));
+        all.addAll(installed.subscriptions());
+        record.unfinished().forEach(release -> all.addAll(release.subscriptions()));
+        if (options.overwrite() || !options.reset().isEmpty()) {
+            all.addAll(server.subscriptions(installed.ports(), console));
+        }
+        return all;
+    }
+
+    /** Apply does not start a port that has refused its settings. */
+    private Interruption interruption(Change change, Survey server) {
+        Interruption usual = driver.interruption(change);
+        return usual == Interruption.PORT && server.refusedPorts().contains(Wording.name(change.object()))
+                ? Interruption.RESTART : usual;
+    }
+
     private Work show(Comparison comparison, InstallRecord record, Survey server, Map<String, String> variables) {
         List<Change> changes = comparison.changes();
-        boolean restart = Rollout.needsRestart(driver, changes);
+        boolean restart = changes.stream().anyMatch(change -> interruption(change, server) == Interruption.RESTART);
         for (Change change : changes) {
-            Wording.lines(change, server.running() ? " (" + Wording.effect(driver.interruption(change)) + ")" : "")
+            Wording.lines(change, server.running() ? " (" + Wording.effect(interruption(change, server)) + ")" : "")
                     .forEach(out);
         }
         String effect = server.running() ? " (" + Wording.effect(Interruption.RESTART) + ")" : "";

@@ -36,9 +36,9 @@ final class Refusals {
         }
     }
 
-    void ofSubscriptions(Release installed, Release wanted) {
+    void ofSubscriptions(Set<Subscription> present, Release wanted) {
         Set<String> keys = wanted.subscriptions().stream().map(Subscription::key).collect(Collectors.toSet());
-        for (Subscription old : installed.subscriptions()) {
+        for (Subscription old : present) {
             if (!keys.contains(old.key()) && !options.changeSubscription()) {
                 lines.add("No port would read the durable subscription " + old.label() + " any more, and its "
                         + "publications would stay there. Keep its subscriptionName and clientId, or confirm with "

@@ -29,10 +29,6 @@ record Rollout(ServerDriver driver, PortWatch watch, RecordDirectory directory, 
                 .flatMap(all -> all).flatMap(release -> release.objects().stream()).distinct().toList();
     }
 
-    static boolean needsRestart(ServerDriver driver, List<Change> changes) {
-        return changes.stream().anyMatch(change -> driver.interruption(change) == Interruption.RESTART);
-    }
-
     void run(InstallRecord record, Release wanted, Work planned, boolean goesBack)
             throws IOException, InterruptedException, RefusedException {
         Release installed = record.installed().orElse(Release.NONE);
@@ -43,7 +39,10 @@ record Rollout(ServerDriver driver, PortWatch watch, RecordDirectory directory, 
         awaited.addAll(wanted.ports());
         awaited.removeAll(removed);
 
-        InstallRecord begun = record.beginning(wanted, goesBack, planned.changedVariables());
+        Release earlier = before.withTakenOver(record.lastComplete().orElse(Release.NONE), wanted, record);
+        Release kept = earlier.withObjects(directory.keep(earlier.objects(), checksums));
+        InstallRecord begun = record.beginning(wanted, record.installed().map(any -> kept), goesBack,
+                planned.changedVariables());
         Map<String, PortState> troubled;
         if (planned.changes().isEmpty() && !planned.restart()) {
             troubled = watch.await(awaited, Set.of());
@@ -51,7 +50,7 @@ record Rollout(ServerDriver driver, PortWatch watch, RecordDirectory directory, 
             Work work = withCopies(planned);
             // The server's own values, except for what an unfinished installation has left there
             List<ServerObject> wayBack = directory.keep(record.unfinished().isEmpty() ? before.objects()
-                    : new Comparison(installed.objects(), record, before.objects(), Rules.PLAIN, checksums).objects(),
+                    : new Comparison(kept.objects(), record, before.objects(), Rules.PLAIN, checksums).objects(),
                     checksums);
             directory.write(begun);
             try {
@@ -106,7 +105,8 @@ record Rollout(ServerDriver driver, PortWatch watch, RecordDirectory directory, 
             // Each difference goes back, so the record only has to say which objects and files to expect.
             Comparison comparison = new Comparison(wayBack, begun, driver.read(known(begun, installed)), Rules.FORCE,
                     new Checksums());
-            boolean restart = failed.restart() || needsRestart(driver, comparison.changes()) || !driver.isRunning();
+            boolean restart = failed.restart() || !driver.isRunning()
+                    || comparison.changes().stream().map(driver::interruption).anyMatch(Interruption.RESTART::equals);
             Map<String, PortState> troubled = change(new Work(comparison.changes(), comparison.objects(), Map.of(),
                     Set.of(), restart), awaited, awaited);
             // While a port is absent, the record stays open, so that the next installation restarts the server.

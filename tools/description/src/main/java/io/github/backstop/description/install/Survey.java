@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * The server before an installation.
@@ -62,12 +63,35 @@ record Survey(List<ServerObject> objects, boolean running, Map<String, PortState
         List<ServerObject> own = objects.stream()
                 .map(found -> withoutSecrets(found, file.getOrDefault(found.id(), found.withProperties(Map.of()))))
                 .toList();
+        return unseen.isEmpty() ? new Release(own, deployedPorts(), subscriptions(deployedPorts(), console))
+                : new Release(own, Set.of(), wanted.subscriptions());
+    }
+
+    /** Returns the durable subscriptions that those of these ports read which the server runs. */
+    Set<Subscription> subscriptions(Set<String> names, PortConsole console)
+            throws IOException, InterruptedException, RefusedException {
         Set<Subscription> subscriptions = new HashSet<>();
         for (String port : deployedPorts()) {
-            console.subscription(port).ifPresent(subscriptions::add);
+            if (names.contains(port)) {
+                console.subscription(port).ifPresent(subscriptions::add);
+            }
         }
-        return unseen.isEmpty() ? new Release(own, deployedPorts(), subscriptions)
-                : new Release(own, Set.of(), wanted.subscriptions());
+        return subscriptions;
+    }
+
+    /** Adds what somebody has set up by hand and the file now takes over, so that no way back removes it. */
+    Release withTakenOver(Release earlier, Release wanted, InstallRecord record) {
+        Map<ServerObject.Id, ServerObject> newInFile = Comparison.byId(wanted.objects());
+        Stream.of(record.installed().stream(), record.unfinished().stream(), Stream.of(earlier)).flatMap(all -> all)
+                .flatMap(release -> release.objects().stream()).map(ServerObject::id).forEach(newInFile::remove);
+        Stream<ServerObject> takenOver = objects.stream().filter(found -> newInFile.containsKey(found.id()))
+                .map(found -> withoutSecrets(found, newInFile.get(found.id())));
+        Set<String> names = deployedPorts();
+        names.retainAll(wanted.ports());
+        record.unfinished().forEach(release -> names.removeAll(release.ports()));
+        names.addAll(earlier.ports());
+        return new Release(Stream.concat(earlier.objects().stream(), takenOver).toList(), names,
+                earlier.subscriptions());
     }
 
     private static ServerObject withoutSecrets(ServerObject found, ServerObject fromFile) {

@@ -21,6 +21,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class InstallerTest {
     private Team team;
@@ -170,6 +172,55 @@ class InstallerTest {
         assertThatThrownBy(() -> team.install("--overwrite")).hasMessageContaining("durable subscription first");
         team.install("--change-subscription");
         assertThatThrownBy(() -> team.install("--previous")).hasMessageContaining("durable subscription second");
+    }
+
+    @Test
+    void aSubscriptionFromAChangeOnTheServerIsNotLeftInSilence() {
+        team.portOnServer("orders").put("subscriptionName", "typed");
+        server.inForce.get("orders").put("subscriptionName", "typed");
+        assertThatThrownBy(() -> team.install("--reset", "orders")).hasMessageContaining("durable subscription typed");
+    }
+
+    @Test
+    void aSubscriptionOfAKilledInstallationIsNotLeftInSilence() {
+        team.port("orders").put("subscriptionName", "new");
+        killAfterTheChanges();
+        assertThatThrownBy(() -> team.install("--previous")).hasMessageContaining("durable subscription new");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void theWayBackKeepsWhatTheFileHasTakenOver(boolean killed) throws Exception {
+        team.addPort("returns");
+        team.setUpByHand();
+        var byHand = server.state();
+        team.release("returns", "build 2");
+        if (killed) {
+            killAfterTheChanges();
+        }
+        team.install("--overwrite");
+
+        team.install("--previous");
+
+        assertThat(server.state()).isEqualTo(byHand);
+    }
+
+    @Test
+    void aPortThatHasRefusedItsSettingsRunsOnceTheyAreCorrected() throws Exception {
+        server.inForce.get("orders").put("retryFor", FakeServer.INVALID);
+        team.port("orders").put("retryFor", "60");
+        team.install();
+        assertThat(team.output).contains("Change port orders (restarts the server)", "    orders: Started");
+    }
+
+    private void killAfterTheChanges() {
+        server.atEachStep = () -> {
+            if (team.output.contains("Waiting for the ports")) {
+                throw new FakeServer.Killed();
+            }
+        };
+        assertThatThrownBy(() -> team.install("--overwrite")).isInstanceOf(FakeServer.Killed.class);
+        server.atEachStep = () -> { };
     }
 
     @Test
