@@ -16,6 +16,7 @@ import java.net.URI;
 import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -155,6 +156,9 @@ public final class LibertyDriver implements ServerDriver {
         LibertyConfiguration configuration = edited(work.changes());
         OperatorLogin.add(configuration, work);
         save(configuration);
+        // Liberty caches its configuration there, with the values of all variables.
+        Files.setPosixFilePermissions(Files.createDirectories(configuration.path("${server.output.dir}/workarea")),
+                PosixFilePermissions.fromString("rwx------"));
         location.progress().accept("Starting Liberty");
         MessagesLog log = new MessagesLog(configuration, program::isRunning);
         program.start(work.variables().keySet());

@@ -77,6 +77,9 @@ class LibertyDriverTest {
         assertThat(found.stream().flatMap(object -> object.files().stream())).hasSize(4)
                 .allSatisfy(file -> assertThat(file).startsWith(server).hasContent("content"));
 
+        assertThat(Files.getPosixFilePermissions(server.resolve("workarea"))).as("it caches the secrets")
+                .isEqualTo(PosixFilePermissions.fromString("rwx------"));
+
         apply(found.stream().map(object -> new Change(Optional.of(object), Optional.empty(), false)).toList());
         assertThat(driver().read(objects)).isEmpty();
     }
