@@ -164,7 +164,7 @@ class ProductionPageIT {
     }
 
     private String passTheCheck() throws IOException {
-        String check = page("bin/backstop check");
+        String check = page("bin/backstop check --user");
         String report = await().ignoreExceptions().until(() -> run(check),
                 text -> text.contains("Passed: 0 errors and 0 warnings for 1 port"));
         assertThat(report).doesNotContainPattern(", data source \\S*shop");
