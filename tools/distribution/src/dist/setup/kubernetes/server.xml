@@ -28,15 +28,10 @@
   <!-- Keep this above the sum of all ports' sessions. -->
   <executor coreThreads="20"/>
   <!-- Without recoverOnStartup, Liberty recovers after a crash only when the next transaction begins. -->
-  <transaction totalTranLifetimeTimeout="120s" recoverOnStartup="true" heuristicRetryInterval="5s"/>
+@@ port.yaml liberty-server.xml ~ <transaction\b
 
   <resourceAdapter id="backstop" location="${server.config.dir}/backstop.rar">
-    <properties.backstop profile="production"
-                         connectionNameList="${MQ_ADDRESSES}" queueManager="${MQ_QUEUE_MANAGER}" channel="${MQ_CHANNEL}"
-                         userName="${MQ_USER}" password="${MQ_PASSWORD}"
-                         sslCipherSuite="${MQ_CIPHER}" sslPeerName="${MQ_PEER_NAME}"
-                         sslKeyStore="${MQ_KEY_STORE}" sslKeyStorePassword="${MQ_STORE_PASSWORD}"
-                         sslTrustStore="${MQ_TRUST_STORE}" sslTrustStorePassword="${MQ_STORE_PASSWORD}"/>
+@@ port.yaml liberty-server.xml ~ profile="production" ~ \{env\. ~ {
   </resourceAdapter>
   <jmsQueueConnectionFactory id="ordersFactory" jndiName="jms/OrdersQCF">
     <properties.backstop/>

@@ -1,0 +1,11 @@
+# SPDX-License-Identifier: Apache-2.0
+format: 1
+dataSources:
+  jdbc/shop:
+    class: oracle.jdbc.xa.client.OracleXADataSource
+    drivers: [driver.jar]
+    name: shop
+    properties:
+      url: jdbc:oracle:thin:@//${DB_HOST}:${DB_PORT}/${DB_NAME}
+      user: ${DB_USER}
+      password: ${DB_PASSWORD}
