@@ -1,5 +1,5 @@
 <!-- SPDX-License-Identifier: Apache-2.0 -->
-<!-- Takes the place of the applications in the distribution's setup/production/liberty.xml. -->
+<!-- Takes the place of the applications in setup/production/liberty.xml. -->
 <server>
   <featureManager>
     <feature>jndi-1.0</feature>

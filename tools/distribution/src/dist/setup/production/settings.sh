@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
-# The variables that the files in this directory read. These values suit the trial in docs/guide/production.md.
-# payara.sh and save-settings.sh store them in a single server; other servers load this file at every start.
+# The variables of Payara Micro and of managed domains, which load this file at every start.
+# These values suit the trial in docs/guide/production.md.
 # Let only its owner read it, because it holds passwords.
 # Keep the single quotes, which protect &, $ and spaces. Write a quote within a value as '\''.
 export BACKSTOP_HOME="$PWD"
@@ -18,7 +18,7 @@ export MQ_TRUST_STORE="$PWD/trust.p12"
 export MQ_STORE_PASSWORD='store-secret'
 
 # With false, other messages pass one that fails. With true, or unset with one session, each poison message
-# holds up all others for 15 minutes. A port from Payara's admin console has keepOrder in its form instead.
+# holds up all others for 15 minutes.
 # export MQ_KEEP_ORDER=false
 
 # Where the console posts its notifications, and its own address for their links.

@@ -31,8 +31,8 @@ class SettingsTest extends WrapperFixture {
     @ValueSource(strings = {"db2", "oracle", "sqlserver", "mariadb", "derby"})
     void eachShippedSetUpMakesItsDriverCallTheAddress(String file) throws Exception {
         try (ServerSocket listener = new ServerSocket(FreePorts.one(), 1, InetAddress.getLoopbackAddress())) {
-            String properties = Files.readString(Path.of("../../tools/distribution/src/dist/setup/production",
-                            file + ".asadmin")).replaceFirst("(?s).*--property '(.*?)'.*", "$1")
+            String properties = Files.readString(Path.of("src/test/resources/shipped-pools.txt"))
+                    .replaceFirst("(?s).*" + file + " (uniqueName\\S+).*", "$1")
                     .replace("${ENV\\=DB_HOST}", "127.0.0.1").replace("${ENV\\=DB_PASSWORD}", "sesame")
                     .replace("${ENV\\=DB_PORT}", Integer.toString(listener.getLocalPort()))
                     .replaceAll("\\$\\{.*?}", "shop");

@@ -149,7 +149,7 @@ enum BeanServer {
     }
 
     private static String shipped(String file) throws IOException {
-        return Files.readString(Path.of("../../tools/distribution/src/dist/setup/production", file))
+        return Files.readString(SetupFiles.path("production/" + file))
                 .replaceAll("/deploy|deploy/", "").replace("sample.jar", APPLICATION);
     }
 }

@@ -13,11 +13,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The distribution's production set-up, with the booking beans and their shorter times in place of the sample and the
+ * The production set-up, with the booking beans and their shorter times in place of the sample and the
  * console. TLS is off, because the proxy must read the XA calls.
  */
 record ChaosSetup(Site site, ChaosPool pool, List<String> libraries, Optional<Integer> auditPort) {
-    private static final Path SHIPPED = Path.of("../../tools/distribution/src/dist/setup/production");
     private static final Path OWN = Path.of("src/test/resources/chaos");
 
     ChaosSetup(Site site, ChaosPool pool, List<String> libraries) {
@@ -49,7 +48,7 @@ record ChaosSetup(Site site, ChaosPool pool, List<String> libraries, Optional<In
 
     /** @param first commands that this kind of Payara needs before the others */
     Path payara(String first) {
-        String shipped = change(read(SHIPPED, "payara.asadmin"), ":ssl\\w+=\\S+?}", "",
+        String shipped = change(production("payara.asadmin"), ":ssl\\w+=\\S+?}", "",
                 "profile=production", "$0:applicationName=chaos", "(?m)^deploy .*(console.war|sample.jar)\n", "");
         String database = pool.recommended() ? database("asadmin")
                 : change(database("asadmin"), "(?<=--datasourceclassname )\\S+", pool.product().xaClass);
@@ -58,14 +57,14 @@ record ChaosSetup(Site site, ChaosPool pool, List<String> libraries, Optional<In
     }
 
     Path wildFly() {
-        String shipped = change(read(SHIPPED, "wildfly.cli"), "(?m)^./config-properties=ssl.*\n", "",
+        String shipped = change(production("wildfly.cli"), "(?m)^./config-properties=ssl.*\n", "",
                 "(?m)^deploy .*\\.ear\n", "", "deploy/sample.jar", "chaos.jar",
                 "(?m)^cd /\n", read(OWN, "wildfly.cli") + "$0");
         return write(database("cli") + shipped, "chaos.cli");
     }
 
     void liberty() {
-        write(change(read(SHIPPED, "liberty.xml"), "\\s+ssl\\w+=\"[^\"]+\"", "",
+        write(change(production("liberty.xml"), "\\s+ssl\\w+=\"[^\"]+\"", "",
                 "profile=\"production\"", "$0 applicationName=\"chaos\"", "<application .*", "",
                 "httpPort=\"9080\"", "httpPort=\"-1\"", "(?s)<basicRegistry>.*</basicRegistry>", "",
                 "<feature>appSecurity.*", ""), Liberty.SERVER + "server.xml");
@@ -73,10 +72,10 @@ record ChaosSetup(Site site, ChaosPool pool, List<String> libraries, Optional<In
         write(read(OWN, "liberty.xml"), Liberty.SERVER + "configDropins/overrides/chaos.xml");
     }
 
-    /** The distribution has a file only where the server needs one of Backstop's data sources. */
+    /** The set-up has a file only where the server needs one of Backstop's data sources. */
     String database(String extension) {
         String file = pool.product() + "." + extension;
-        String text = read(Files.exists(OWN.resolve(file)) ? OWN : SHIPPED, file);
+        String text = Files.exists(OWN.resolve(file)) ? read(OWN, file) : production(file);
         if (pool.product() != DatabaseProduct.MARIADB) {
             return text;
         }
@@ -97,6 +96,10 @@ record ChaosSetup(Site site, ChaosPool pool, List<String> libraries, Optional<In
             changed = changed.replaceAll(changes[i], changes[i + 1]);
         }
         return changed;
+    }
+
+    private static String production(String file) {
+        return read(SetupFiles.path("production/" + file).getParent(), file);
     }
 
     private static String read(Path directory, String file) {

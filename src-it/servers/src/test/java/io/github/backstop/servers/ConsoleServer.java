@@ -13,7 +13,6 @@ import java.util.UUID;
 
 /** A server with the production set-up without TLS, the console, and WARs or EARs in place of the sample. */
 final class ConsoleServer implements AutoCloseable {
-    private static final Path SETUP = Path.of("../../tools/distribution/src/dist/setup");
 
     private final String password = UUID.randomUUID().toString();
     private final Site site;
@@ -81,7 +80,7 @@ final class ConsoleServer implements AutoCloseable {
     }
 
     private String shipped(String file) throws IOException {
-        return Files.readString(SETUP.resolve(file)).replaceAll("/deploy|deploy/", "").lines()
+        return Files.readString(SetupFiles.path(file)).replaceAll("/deploy|deploy/", "").lines()
                 .map(this::withApplications).collect(joining("\n", "", "\n"));
     }
 

@@ -51,6 +51,7 @@ final class Installation implements AutoCloseable {
         }
         new Command(run, "unzip", "unzip", "-q", zip).run();
         site = new Site(run.resolve(zip.getFileName().toString().replace("-dist.zip", "")), mqPort, List.of());
+        SetupFiles.addOwn(site.directory());
         site.write("AS_ADMIN_USERPASSWORD=" + PASSWORD, "operator.password");
         environment.putAll(Map.of("NEW", current.directory().toString(), "OPERATOR_PASSWORD", PASSWORD,
                 "BACKSTOP_USER", "operator", "BACKSTOP_PASSWORD_FILE", site.write(PASSWORD, "password").toString()));

@@ -197,6 +197,7 @@ class JBossMigrationIT {
     }
 
     private String migrate(Path archive, String... options) throws IOException {
+        Files.deleteIfExists(site.directory().resolve("out/forward/backstop.yaml")); // an edit changes it
         Stream<String> paths = Stream.of(archive, site.directory().resolve("out")).map(Path::toString);
         Migrate.run(Stream.concat(paths, Stream.of(options)).toArray(String[]::new));
         return output("report.txt");

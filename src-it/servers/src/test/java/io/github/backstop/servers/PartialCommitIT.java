@@ -75,7 +75,11 @@ class PartialCommitIT {
         shop.change(file, "9080", String.valueOf(httpPort));
         shop.change(file, "sample/SampleBean", "sample/InvoicingBean");
         shop.change(file, "maximumSessions=\"1\"", "maximumSessions=\"8\"");
-        try (ServerProcess server = shop.shell(String.join("\n", shop.installedPage(GUIDE, "Open Liberty"))).start()) {
+        try (ServerProcess server = shop.shell("""
+                mkdir -p wlp/usr/servers/production/configDropins/defaults
+                cp setup/production/liberty.xml wlp/usr/servers/production/server.xml
+                cp setup/production/postgresql.xml wlp/usr/servers/production/configDropins/defaults
+                wlp/bin/server run production""").start()) {
             server.awaitOutput("CWWKF0011I");
             aRestartUnderLoadIsNotReported(server, "BSTP5052E");
             awaitTheServersOwnRetries();
@@ -90,13 +94,13 @@ class PartialCommitIT {
         shop.installWildFly(9990 + offset);
         shop.change("setup/production/wildfly.cli", "maximumSessions:add(value=1)", "maximumSessions:add(value=8)");
         shop.run("add-user.sh -a -u operator -p \"$OPERATOR_PASSWORD\" -g backstop-operator");
-        List<String> commands = shop.installedPage(GUIDE, "WildFly");
-        shop.run(commands.get(1));
-        try (ServerProcess server = shop.shell(commands.get(2) + " -Djboss.socket.binding.port-offset=" + offset
+        try (ServerProcess server = shop.shell("standalone.sh -c standalone-full.xml -Djboss.tx.node.id=shop-1"
+                + " -Djboss.socket.binding.port-offset=" + offset
                 + " -DRecoveryEnvironmentBean.periodicRecoveryPeriod=3"
                 + " -DRecoveryEnvironmentBean.recoveryBackoffPeriod=1").start()) {
             server.awaitOutput("WFLYSRV0025");
-            commands.stream().skip(3).forEach(shop::run);
+            shop.run("jboss-cli.sh --connect --file=setup/production/postgresql.cli");
+            shop.run("jboss-cli.sh --connect --file=setup/production/wildfly.cli");
             aRestartUnderLoadIsNotReported(server, "BSTP2810W");
             awaitTheServersOwnRetries();
             aBranchRolledBackByHandIsReported(server);

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
 @Tag("databases")
 class PayaraMySqlIT {
 
-    private static final Path SHIPPED = Path.of("../../tools/distribution/src/dist/setup/production");
+    private static final Path SHIPPED = SetupFiles.SHIPPED.resolve("production");
     private static final String QUEUES = "DEFINE QLOCAL(ORDERS) BOTHRESH(0) BOQNAME(BOQ)\nDEFINE QLOCAL(BOQ)";
     private static final String ROWS = "select input from booking";
     private static final String WAITING = "waiting for database shop";

@@ -203,7 +203,7 @@ abstract class RecoveryGuardContract {
 
     /** Returns a shipped file, for libraries that lie in the site's directory. */
     static String shipped(String file) throws IOException {
-        return Files.readString(Path.of("../../tools/distribution/src/dist/setup", file)).replace("deploy/", "");
+        return Files.readString(SetupFiles.path(file)).replace("deploy/", "");
     }
 
     /** Returns Payara's commands, up to the place for the pool that it lacks. */

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 /** Runs the distribution's Kubernetes example without Kubernetes: each replica has a directory for its file system. */
 @Tag("recovery")
 class ReplicasIT {
-    private static final Path EXAMPLE = Path.of("../../tools/distribution/src/dist/setup/kubernetes");
+    private static final Path EXAMPLE = SetupFiles.SHIPPED.resolve("kubernetes");
     private static final String PASSWORD = UUID.randomUUID().toString();
     private static final String TOKEN = UUID.randomUUID().toString();
     private static final String OUTPUT = "/opt/ol/wlp/output";

@@ -48,6 +48,20 @@ class VariablesFileTest {
                 .containsExactly("FIRST=ä", "MQ_USER=orders", "MQ_PASSWORD=" + VALUE, "LAST=1");
     }
 
+    /** Release 0.10.0 wrote these files. Never change them. */
+    @ParameterizedTest
+    @CsvSource({"server.env, false, MQ_PASSWORD=new", "standalone.conf, true, export MQ_PASSWORD='new'"})
+    void aStoredFileKeepsItsOtherValues(String name, boolean shell, String changed) throws Exception {
+        Path file = Files.copy(Path.of("src/test/resources/released/0.10.0", name), directory.resolve(name));
+        List<String> others = Files.readAllLines(file).stream()
+                .filter(line -> !line.startsWith("#") && !line.contains("MQ_PASSWORD")).toList();
+
+        VariablesFile.store(file, Map.of("MQ_PASSWORD", "new"), shell);
+
+        assertThat(Files.readAllLines(file)).containsAll(others).contains(changed)
+                .noneMatch(line -> line.contains("mq-secret"));
+    }
+
     @ParameterizedTest
     @CsvSource({"export MQ_PASSWORD=own, a line of its own", "# End of the values from settings.sh, lost a comment"})
     void aMistakeChangesNothing(String line, String error) throws IOException {

@@ -1,6 +1,6 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <!-- SPDX-License-Identifier: Apache-2.0 -->
-<!-- A port with the production profile. It reads the variables in server.env; see docs/guide/production.md. -->
+<!-- A port with the production profile. It reads the variables in server.env. -->
 <server>
   <featureManager>
     <feature>enterpriseBeansLite-4.0</feature>

@@ -1,0 +1,34 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.servers;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+
+/** The distribution's set-up files, and those of a team that configures WildFly or Liberty by hand. */
+final class SetupFiles {
+    /** The build completes them there. */
+    static final Path SHIPPED = Path.of("../../tools/distribution/target/assembled",
+            "backstop-" + System.getProperty("servers.version"), "setup");
+    private static final Path BY_HAND = Path.of("src/test/resources/setup");
+
+    private SetupFiles() { }
+
+    /** @param name such as {@code production/wildfly.cli} */
+    static Path path(String name) {
+        return (Files.exists(BY_HAND.resolve(name)) ? BY_HAND : SHIPPED).resolve(name);
+    }
+
+    /** Adds the team's files to an unpacked distribution. An earlier release has them already. */
+    static void addOwn(Path home) throws IOException {
+        try (Stream<Path> files = Files.list(BY_HAND.resolve("production"))) {
+            for (Path file : files.toList()) {
+                Path copy = home.resolve("setup/production").resolve(file.getFileName().toString());
+                if (Files.notExists(copy)) {
+                    Files.copy(file, copy);
+                }
+            }
+        }
+    }
+}

@@ -1,1 +1,0 @@
-asadmin deploy backstop-no-rar.ear
