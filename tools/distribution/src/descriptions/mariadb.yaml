@@ -3,7 +3,6 @@ format: 1
 dataSources:
   jdbc/shop:
     class: org.mariadb.jdbc.MariaDbDataSource
-    xa: true
     drivers: [driver.jar]
     name: shop
     properties:
