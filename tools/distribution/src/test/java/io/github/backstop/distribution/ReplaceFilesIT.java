@@ -29,6 +29,7 @@ class ReplaceFilesIT {
     private static final List<String> OWN = List.of("deploy/postgresql.jar", "deploy/javax/shop.ear", "bin/start",
             "setup/production/mine.sh", "orders.p12");
     private static final List<String> OBSOLETE = List.of("lib/backstop-cli-0.1.0.jar", "docs/gone.png",
+            "setup/production/install.sh", "setup/production/internal/xml.awk",
             "maven/io/github/backstop/backstop-bom/0.1.0/backstop-bom-0.1.0.pom");
 
     private static Unpacked release;
@@ -45,7 +46,7 @@ class ReplaceFilesIT {
     void install(@TempDir Path directory) throws IOException {
         installed = new Unpacked(directory);
         for (String name : Packager.files(release.home()).keySet()) {
-            boolean isNew = name.startsWith("setup/domain/") || name.endsWith("/save-settings.sh");
+            boolean isNew = name.startsWith("setup/domain/") || name.startsWith("setup/example/");
             if (!isNew) {
                 write(name);
             }
