@@ -2,18 +2,28 @@
 package io.github.backstop.servers;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 
 /** The distribution's set-up files, and those of a team that configures WildFly or Liberty by hand. */
 final class SetupFiles {
-    /** The build completes them there. */
-    static final Path SHIPPED = Path.of("../../tools/distribution/target/assembled",
-            "backstop-" + System.getProperty("servers.version"), "setup");
+    /** From the zip, because the build completes them. */
+    static final Path SHIPPED = unpack();
     private static final Path BY_HAND = Path.of("src/test/resources/setup");
 
     private SetupFiles() { }
+
+    private static Path unpack() {
+        try {
+            Path directory = Files.createTempDirectory(Path.of("target").toAbsolutePath(), "setup");
+            new Command(directory, "unzip", "unzip", "-q", Distribution.ZIP, "*/setup/*").run();
+            return directory.resolve("backstop-" + System.getProperty("servers.version")).resolve("setup");
+        } catch (IOException failed) {
+            throw new UncheckedIOException(failed);
+        }
+    }
 
     /** @param name such as {@code production/wildfly.cli} */
     static Path path(String name) {
