@@ -151,7 +151,8 @@ final class Comparison {
             return Winner.FILE; // releases up to 0.14.0 wrote it only into the bean's descriptor
         }
         if (rules.adoption()) {
-            return Winner.NEITHER;
+            // No edit of the file could settle a setting that only this release adds, such as one for recovery.
+            return found.kind() == Kind.SETTING && !found.properties().containsKey(name) ? Winner.FILE : Winner.NEITHER;
         }
         if (wasInstalled(found, name)) {
             return Winner.FILE;

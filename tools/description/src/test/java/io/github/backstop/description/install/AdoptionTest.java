@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Map;
+import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -32,6 +33,8 @@ class AdoptionTest {
     @Test
     void aServerThatAgreesWithTheFileIsOnlyUpgraded() throws Exception {
         team.file.get(new Id(Kind.ADAPTER, "backstop")).put("content", "adapter 2");
+        team.server.objects.put(new Id(Kind.SETTING, "transaction"), new TreeMap<>());
+        team.file.put(new Id(Kind.SETTING, "transaction"), Map.of("recoverOnStartup", "true"));
         team.install();
         assertThat(team.server.state()).isEqualTo(team.file);
     }
