@@ -33,7 +33,7 @@ class PayaraAdoptionIT {
             ConsoleAccess console = shop.console(payara.httpPort());
             console.run("stop LP.ORDERS");
             shop.queues().send("ORDERS", List.of("waiting"));
-            describeTheNewBean(shop, chat);
+            describeTheNewBean(shop);
             String before = payara.domainXml();
             String names = names(payara);
             Instant adoption = Instant.now();
@@ -55,10 +55,10 @@ class PayaraAdoptionIT {
         }
     }
 
-    private static void describeTheNewBean(Installation shop, Chat chat) throws Exception {
+    private static void describeTheNewBean(Installation shop) throws Exception {
         shop.run("cp \"$NEW\"/setup/example/backstop.yaml .; umask 077; for name in MQ_PASSWORD MQ_STORE_PASSWORD "
-                + "DB_PASSWORD OPERATOR_PASSWORD; do echo \"$name='${!name}'\"; done > secrets.env; "
-                + "echo \"BACKSTOP_WEBHOOK_URL='" + chat.url() + "'\" >> secrets.env");
+                + "DB_PASSWORD OPERATOR_PASSWORD BACKSTOP_WEBHOOK_URL; do "
+                + "echo \"$name='${!name}'\"; done > secrets.env");
         shop.change("backstop.yaml", "(1414)", "(" + shop.site().mqPort() + ")");
         shop.change("backstop.yaml", "5432", String.valueOf(shop.database().port()));
         shop.change("backstop.yaml", "databaseName: shop", "databaseName: postgres");
