@@ -29,6 +29,6 @@ class RequeueMessageTest {
             System.clearProperty(Privacy.PROPERTY);
         }
 
-        assertThat(lines).singleElement().asString().endsWith("IllegalArgumentException: pin=****");
+        assertThat(lines).singleElement().asString().contains("IllegalArgumentException: pin=****. ");
     }
 }
