@@ -221,7 +221,7 @@ class AdminConsoleIT {
 
     private static void setAndApply(String... values) throws Exception {
         server.asadmin(Stream.concat(Stream.of("set"), Stream.of(values)
-                .map("resources.admin-object-resource.lp/orders.property."::concat)).toArray(String[]::new));
+                .map("resources.admin-object-resource.lp/orders.property."::concat)).toArray());
         assertThat(backstop("apply", PORT)).contains("Applied");
     }
 

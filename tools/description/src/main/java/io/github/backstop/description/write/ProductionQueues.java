@@ -10,6 +10,7 @@ import io.github.backstop.description.plan.Placeholder;
 import io.github.backstop.description.plan.PoolPlan;
 import io.github.backstop.description.plan.PortPlan;
 import io.github.backstop.description.rules.AdapterVerdict;
+import io.github.backstop.port.verdict.PortMode;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -92,8 +93,8 @@ public final class ProductionQueues {
         Map<String, String> settings = new HashMap<>(adapter);
         settings.putAll(activation);
         settings.putAll(port.settings());
-        boolean retriesByTime = AdapterVerdict.decide(settings).filter(one -> !one.settings().retryFor().isZero())
-                .isPresent();
+        boolean retriesByTime = AdapterVerdict.decide(settings)
+                .filter(one -> PortMode.requested(one.settings()).isTimed()).isPresent();
         if (!activation.getOrDefault("destinationType", "").endsWith("Topic")) {
             String queue = destination.getOrDefault("baseQueueName",
                     activation.getOrDefault("queueName", "<queue of port " + port.name() + ">"));
