@@ -31,7 +31,7 @@ class TimeAndThreadsTest {
                 // shared by all adapters of a JVM, or in use when there is none
                 "SidePool", "RepeatedWarnings", "ClientLog", "FinderThreads", "WaitingEndpoints", "LeftPort",
                 "Attempts", "BranchGuard", "CompleterStatus", "Completion", "UnpreparedBranches",
-                "UndecidedBranches", "OrphanedBranches", "BackstopManagedConnectionFactory", "PartialCommits",
+                "UndecidedBranches", "OrphanedBranches", "PoolState", "PartialCommits",
                 "UncommittedSends",
                 // compared with the clock of a broker, a transaction manager, a data source or a file system
                 "MqQueueProbe", "JmsQueueProbe", "LadderRoute", "JmsMessages", "TransactionTrace", "CrashNotes",
