@@ -28,7 +28,7 @@ class RefusalsTest {
 
             assertThat(CommandRun.on(mq, "put Q text" + login).err())
                     .contains(refused + "with a password was refused", "check the user, the password");
-            assertThat(CommandRun.on(mq, "doctor Q" + login).out()).contains(refused, "check the password");
+            assertThat(CommandRun.on(mq, "doctor Q" + login).out()).contains(refused, "Check the password");
             assertThat(CommandRun.on(mq, "put Q text").err()).contains(refused + "without a password");
 
             Files.writeString(directory.resolve("password"), "secret");

@@ -280,7 +280,7 @@ class ScratchProbesTest {
     void everyProbeHasAFault() {
         String refusal = CommandRun.on(mq, "doctor --scratch IN,BOQ --probe none").err();
 
-        assertThat(refusal.lines().findFirst().orElseThrow().replaceFirst(".*choose from ", "").split(", "))
+        assertThat(refusal.lines().findFirst().orElseThrow().replaceFirst(".*Choose from ", "").split(", "))
                 .hasSameElementsAs(faults().map(fault -> (String) fault.get()[0]).toList());
     }
 
