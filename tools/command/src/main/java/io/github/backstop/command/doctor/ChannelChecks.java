@@ -44,7 +44,8 @@ final class ChannelChecks {
         ChannelLimits limits = ChannelInquiry.limits(manager, connection);
         String subject = ("channel " + limits.name()).strip();
         List<Finding> found = need.compare(subject, limits).stream().map(one ->
-                new Finding(Finding.Status.WARNING, subject, one.text() + "; " + one.remedy(), one.fix().commands()))
+                new Finding(Finding.Status.WARNING, subject, one.text() + ". Fix: " + one.remedy(),
+                        one.fix().commands()))
                 .toList();
         return found.isEmpty() ? List.of(Finding.ok(subject, need.describe(limits) + ", within MAXINST("
                 + limits.maxInst() + ") and MAXINSTC(" + limits.maxInstC() + ")")) : found;

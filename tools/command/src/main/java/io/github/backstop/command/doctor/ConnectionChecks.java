@@ -29,7 +29,7 @@ final class ConnectionChecks {
                 return Finding.warning("TLS", "not checked, because the channel table decides",
                         mqsc.onChannel("DISPLAY", "SSLCIPH SSLCAUTH"));
             }
-            return new Finding(Finding.Status.WARNING, "TLS", found.text() + "; " + found.remedy(),
+            return new Finding(Finding.Status.WARNING, "TLS", found.text() + ". Fix: " + found.remedy(),
                     found.rule().equals(Rule.NO_TLS.name())
                             ? List.of(mqsc.onChannel("ALTER", "CHLTYPE(SVRCONN) SSLCIPH(ANY_TLS12_OR_HIGHER)"))
                             : List.of());
@@ -42,7 +42,7 @@ final class ConnectionChecks {
         String subject = "certificate";
         try {
             return ConnectionConfig.of(properties).clientCertificates().stream().map(one -> one.needsRenewal(now)
-                    ? Finding.warning(subject, one.describe(now) + "; " + one.remedy(now))
+                    ? Finding.warning(subject, one.describe(now) + ". Fix: " + one.remedy(now))
                     : Finding.ok(subject, one.describe(now))).toList();
         } catch (InvalidPropertyException unreadable) {
             return List.of(Finding.warning(subject, "its dates were not checked, because " + unreadable.getMessage()));

@@ -15,7 +15,8 @@ class OfflineVerdictTest {
         assertThat(GeneratedPort.all().limit(1000)).allSatisfy(port -> {
             String verdict = port.adaptersVerdict();
 
-            assertThat(AdapterVerdict.ofPort(port.activation(), port.isTopic()).stream().map(Refusal::toString).toList())
+            assertThat(AdapterVerdict.ofPort(port.activation(), port.isTopic()).stream()
+                    .map(Refusal::toString).toList())
                     .isEqualTo(verdict.startsWith("starts") ? List.of()
                             : List.of(verdict.replace(" is invalid; expected", ", but the adapter expects")));
         });
