@@ -20,7 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** One message can replace another anywhere on a queue, and leave its depth as it was. */
-@Tag("slow")
+@Tag("console")
 class IndexAgreementTest extends Incident {
     private final List<MQMessage> present = new ArrayList<>();
 

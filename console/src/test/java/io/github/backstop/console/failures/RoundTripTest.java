@@ -76,7 +76,7 @@ class RoundTripTest extends Incident {
 
     @ParameterizedTest
     @MethodSource
-    @Tag("slow")
+    @Tag("console")
     void hardestCells(RoundTrip cell) throws Exception {
         play(cell);
     }

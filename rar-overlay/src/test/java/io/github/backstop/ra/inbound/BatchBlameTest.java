@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** As with JPA, a bad message fails the next one of its transaction, or else the commit. */
-@Tag("slow")
+@Tag("adapter")
 class BatchBlameTest extends ReplyingSite {
 
     private volatile TestTransaction spoiled;

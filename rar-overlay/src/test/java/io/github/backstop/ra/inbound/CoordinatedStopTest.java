@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** While one port drains a slow delivery, the others must not go on with a backlog that can only fail. */
 @Tag("client")
-@Tag("slow")
+@Tag("adapter")
 class CoordinatedStopTest {
     private static final int BACKLOG = 20;
 

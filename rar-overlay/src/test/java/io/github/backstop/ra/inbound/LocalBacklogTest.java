@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** localTransaction=true. */
-@Tag("slow")
+@Tag("adapter")
 class LocalBacklogTest extends ReplyingSite {
 
     private final AtomicBoolean happened = new AtomicBoolean();

@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** One session keeps the order of the queue while it receives directly. */
-@Tag("slow")
+@Tag("adapter")
 class QueueOrderTest extends ReplyingSite {
 
     @ParameterizedTest

@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Guards throughput on a network by counting calls. A bare XA loop needs four per message. */
 @Tag("client")
-@Tag("slow")
+@Tag("adapter")
 class RoundTripsTest {
 
     private final Site site = new Site("DEFINE QLOCAL(Q1)");

@@ -33,7 +33,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A bean's sends use its delivery's session. */
 @Tag("client")
-@Tag("slow")
+@Tag("adapter")
 class SharedUnitOfWorkTest extends ReplyingSite {
 
     private final List<Throwable> thrown = new CopyOnWriteArrayList<>();

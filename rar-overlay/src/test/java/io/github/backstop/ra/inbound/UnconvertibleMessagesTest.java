@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** With receiveConversion=QMGR, a message is moved for its own fault, and never for the port's setting. */
 @Tag("client")
-@Tag("slow")
+@Tag("adapter")
 class UnconvertibleMessagesTest {
 
     private static final Original NOT_IN_ITS_CCSID = Original.of("MQSTR", 273, 943, new byte[] {(byte) 0x81});

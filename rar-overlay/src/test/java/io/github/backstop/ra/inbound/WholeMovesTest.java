@@ -88,7 +88,7 @@ class WholeMovesTest extends MoverFixture {
 
     @ParameterizedTest
     @ValueSource(strings = {"DELETE QLOCAL(BOQ)", "ALTER QLOCAL(BOQ) MAXDEPTH(0)", "ALTER QLOCAL(Q1) BOQNAME(' ')"})
-    @Tag("slow")
+    @Tag("adapter")
     void asADeadLetter(String fault) throws Exception {
         site.queueManager().mqsc(fault);
         start(Setup.DEFAULT, "-1");
@@ -102,7 +102,7 @@ class WholeMovesTest extends MoverFixture {
     /** Each failure stops the port, as it does by default, so the threshold is reached at a stop. */
     @ParameterizedTest
     @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "OUTAGE_DETECTION")
-    @Tag("slow")
+    @Tag("adapter")
     void atTheNextStart(Setup setup) throws Exception {
         ListenerPortMXBean port = stopAtThreshold(setup);
 
@@ -149,7 +149,7 @@ class WholeMovesTest extends MoverFixture {
 
     @ParameterizedTest
     @ValueSource(strings = {"-1", "2"})
-    @Tag("slow")
+    @Tag("adapter")
     void fromADurableSubscription(String maximumRetries) throws Exception {
         site.queueManager().mqsc(NEWS + "ALTER QMODEL(SYSTEM.DURABLE.MODEL.QUEUE) BOTHRESH(2) BOQNAME(BOQ)");
         ListenerPortMXBean port = site.subscribe("port", failing, "news",

@@ -23,7 +23,7 @@ import org.springframework.jms.connection.CachingConnectionFactory;
 import org.springframework.messaging.handler.annotation.SendTo;
 
 /** Counts at a proxy what a message costs on a port and on Spring's container, from the 20th to the 80th. */
-@Tag("slow")
+@Tag("spring")
 class RoundTripTest {
     private static final int FIRST = 20;
     private static final int COUNTED = 60;
