@@ -6,6 +6,7 @@ import io.github.backstop.bench.broker.Broker;
 import io.github.backstop.bench.broker.MqClient;
 import io.github.backstop.bench.mdb.app.MeteredBean;
 import io.github.backstop.qmgr.EmbeddedQueueManager;
+import io.github.backstop.testing.database.DatabaseServer;
 import jakarta.jms.Connection;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -46,7 +47,9 @@ final class Testbed implements AutoCloseable {
         if (console) {
             commands += "deploy \"" + PayaraMicro.ARCHIVES.resolve("backstop-console.war") + "\"\n";
         }
-        server = new PayaraMicro(directory, commands + "deploy beans.war\n");
+        // Payara 7 disables the SLF4J inside ActiveMQ's RAR.
+        server = new PayaraMicro(directory, commands + "deploy beans.war\n",
+                "--addlibs", DatabaseServer.jarOf("org.slf4j.LoggerFactory").toString());
     }
 
     void awaitStart() throws Exception {
