@@ -44,6 +44,8 @@ final class BeanLife implements AutoCloseable {
     private boolean global;
     private boolean uncommitted;
     private boolean everCompleted;
+    /** A call has thrown since the last send or receive, so a close is the bean's way to roll back. */
+    private boolean interrupted;
 
     BeanLife(OutboundFixture site, boolean transacted, Set<Kept> kept, Random random) throws JMSException {
         this.site = site;
@@ -116,6 +118,9 @@ final class BeanLife implements AutoCloseable {
             twinSession.commit();
         } else if (!global && action.compareTo(Action.RECEIVE) >= 0 && !seen.isEmpty()) {
             uncommitted = true;
+            interrupted = false;
+        } else if (action == Action.SET_PRIORITY && !seen.isEmpty()) {
+            interrupted = true;
         }
     }
 
@@ -164,7 +169,7 @@ final class BeanLife implements AutoCloseable {
             }
         }
         if (!keepsSession && session != null) {
-            if (uncommitted && !everCompleted) {
+            if (uncommitted && !everCompleted && !interrupted) {
                 assertThatThrownBy(session::close).isInstanceOf(TransactionRolledBackException.class);
             }
             session.close();

@@ -73,11 +73,22 @@ abstract class FourStepsContract {
         if (console().run("fleet --missing").contains("LP.ORDERS")) {
             console().run("retire LP.ORDERS");
         }
+        grantTheSubscriptionsQueue();
         commitAndPassTheCheck();
 
         restartFromAnEmptyEnvironment();
         commitAndPassTheCheck();
         poisonIsMovedDeletedAndBroughtBack();
+    }
+
+    /** The queue manager names that queue only when the subscriber first starts. */
+    private void grantTheSubscriptionsQueue() throws InterruptedException {
+        Pattern grant = Pattern.compile("SET AUTHREC PROFILE\\('SYSTEM\\.MANAGED\\.DURABLE.*AUTHADD\\([A-Z,]+\\)");
+        shop.queues().mqsc(await().atMost(ServerProcess.LONGEST_START).pollInterval(Duration.ofSeconds(2))
+                .until(() -> grant.matcher(console().attempt("check").out()).results().findFirst(), Optional::isPresent)
+                .orElseThrow().group());
+        console().run("stop PricePort");
+        eventually(() -> console().run("start PricePort"));
     }
 
     private void poisonIsMovedDeletedAndBroughtBack() throws Exception {

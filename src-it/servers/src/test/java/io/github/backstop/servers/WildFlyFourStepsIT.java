@@ -27,7 +27,8 @@ class WildFlyFourStepsIT extends FourStepsContract {
 
     @Override
     void install() {
-        runAndCheckSockets(migrated.install("wildfly --overwrite"), "wildfly");
+        // The trial's console does not know the new password, so install cannot see that it has no subscription.
+        runAndCheckSockets(migrated.install("wildfly --overwrite --change-subscription"), "wildfly");
         assertThat(shop.file("wildfly/standalone/configuration/standalone-full.xml")).content()
                 .doesNotContain(CheckedLogins.SECRET, "sample.jar", "lp/orders");
     }
