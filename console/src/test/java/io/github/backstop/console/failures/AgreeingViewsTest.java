@@ -95,7 +95,10 @@ class AgreeingViewsTest extends OperatedPort {
         if (id.isEmpty()) {
             return;
         }
-        Http answer = post("messages/" + id + "/" + verb + (step == Step.RESEND ? "?place=BACKOUT" : ""));
+        // A paused port holds a message for a moment whenever it tests whether the outage is over.
+        Http answer = await().pollInSameThread().until(
+                () -> post("messages/" + id + "/" + verb + (step == Step.RESEND ? "?place=BACKOUT" : "")),
+                one -> !one.body.toString().contains("another consumer has it locked"));
         if (answer.status == 200) { // a message that never failed has no origin to go back to
             moved += step == Step.MOVE ? 1 : 0;
             requeued.add(id);

@@ -116,7 +116,7 @@ class ArchiveMigrationIT {
                 .write(site.directory().resolve("shop.jar")));
         assertThat(output("report.txt")).doesNotContain("shop.jar fails on").containsPattern(
                 "shop.jar needs these changes on Payara, WildFly, Liberty: .*\n.* needs the resource " + DATA_SOURCE
-                        + ";.*\n(  - \\w+ on Liberty, .*\n)*BSTP");
+                        + "\\. .*\n(  - \\w+ on Liberty, .*\n)*BSTP");
     }
 
     /** Returns an archive of the beans, and gives each a queue with a bad and a good message. */

@@ -71,7 +71,7 @@ public final class Sentence {
 
     /** Returns whether the text is about this message, and not about one whose id only starts like that. */
     public static boolean names(String text, String messageId) {
-        return Pattern.compile("message " + Pattern.quote(messageId) + "(?:[ ,;]|: |$)").matcher(text).find();
+        return Pattern.compile("message " + Pattern.quote(messageId) + "(?:[ ,;]|[:.] |\\.?$)").matcher(text).find();
     }
 
     public Sentence between(String before, String after) {
