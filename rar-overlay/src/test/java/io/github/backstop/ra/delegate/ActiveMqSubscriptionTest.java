@@ -43,7 +43,7 @@ class ActiveMqSubscriptionTest extends ActiveMqFixture {
         deploy(Map.of());
         await().until(() -> bean.bodies().containsAll(FIVE));
 
-        Files.delete(Path.of(reason.replaceFirst("(?s).*, or delete (.*) once none waits.*", "$1")));
+        Files.delete(Path.of(reason.replaceFirst("(?s).*; or delete (.*) once none waits.*", "$1")));
         assertThat(deploy(Map.of(property, value)).getState()).isEqualTo("STARTED");
         assertThat(deploy(Map.of("subscriptionName", "another")).getState()).isEqualTo("STARTED");
     }
