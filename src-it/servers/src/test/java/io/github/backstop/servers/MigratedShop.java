@@ -80,7 +80,9 @@ final class MigratedShop implements AutoCloseable {
     }
 
     void handOverTheMqsc() throws IOException {
-        shop.queues().mqsc(Files.readString(shop.file(OUTPUT + "/production.mqsc")));
+        // The MQ administrator decides that this user may read the topic's backout queue.
+        shop.queues().mqsc(Files.readString(shop.file(OUTPUT + "/production.mqsc"))
+                .replace("* SET AUTHREC PROFILE('TOPIC.prices.BOQ')", "SET AUTHREC PROFILE('TOPIC.prices.BOQ')"));
     }
 
     /** Returns the command that installs the migrated file with this build. */
