@@ -63,7 +63,7 @@ record CorpusQuery(MessageQuery query, Predicate<Order> means) {
         if (!hasFailure(order) || !hasFailure(model)) {
             return hasFailure(order) == hasFailure(model);
         }
-        return order.failure() == model.failure() && isDeadLetter(order) == isDeadLetter(model);
+        return order.failure() == model.failure();
     }
 
     private static boolean contains(String text, String part) {

@@ -67,9 +67,9 @@ record WildFlyProcess(ProcessHandle handle, Launch launch) {
         return realPath(one).orElse(one.normalize()).equals(realPath(other).orElse(other.normalize()));
     }
 
-    /** A process that nobody has reaped counts as alive, but has no words. */
+    /** A process that nobody has reaped counts as alive. Its empty command line is no sign, as an exec has one too. */
     static boolean runs(ProcessHandle handle) {
-        return handle.isAlive() && !read(handle, "cmdline").equals(Optional.of(""));
+        return handle.isAlive() && !read(handle, "status").orElse("").contains("\nState:\tZ");
     }
 
     /** Returns null if the variable is not set. */
