@@ -60,10 +60,13 @@ class FleetWaitingTest extends FleetIncident {
     void aMoveThroughOneServerEndsTheWaitOnAnotherAndOneThatCannotSearchIsNamed() throws Exception {
         String id = retrying();
         MBeanServer own = MBeanServerFactory.newMBeanServer();
-        new FakePort("LP.ORDERS", "STARTED").in(own);
+        FakePort unable = new FakePort("LP.ORDERS", "STARTED");
+        unable.in(own);
+        unable.refusal = new IllegalStateException("it cannot search");
         try (Fleet one = join(); TestServer two = server("two", own)) {
             await().untilAsserted(() -> assertThat(MessagePages.search(two, "sold", Http.OPERATOR))
                     .contains(id, "LP.ORDERS on two was left out"));
+            unable.refusal = null;
 
             assertThat(two.send("POST /ports/LP.ORDERS/messages/" + id + "/move")).startsWith("200");
 
