@@ -87,6 +87,8 @@ class UpgradeIT {
             server.awaitOutput("CWWKF0011I");
             leaveWorkUndone(port);
         }
+        // the changelog's step for Liberty
+        shop.change("wlp/usr/servers/production/server.xml", "<transaction ", "<transaction recoverOnStartup='true' ");
         // A fresh shell leaves the server only the settings that the last release has saved.
         try (ServerProcess server = shop.freshShell(upgrade("Open Liberty")).start()) {
             server.awaitOutput("CWWKF0011I");
