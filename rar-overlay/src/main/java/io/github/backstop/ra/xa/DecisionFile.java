@@ -2,6 +2,7 @@
 package io.github.backstop.ra.xa;
 
 import io.github.backstop.common.DurableFiles;
+import io.github.backstop.common.Sha256;
 import java.io.IOException;
 import java.io.OutputStreamWriter;
 import java.io.StringReader;
@@ -10,11 +11,8 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.DateTimeException;
 import java.time.Instant;
-import java.util.HexFormat;
 import java.util.Map;
 import java.util.Properties;
 
@@ -28,12 +26,7 @@ final class DecisionFile {
 
     /** A digest, because an Xid can be longer than a file name. */
     static String name(BranchId branch) {
-        try {
-            return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256")
-                    .digest(branch.toString().getBytes(StandardCharsets.US_ASCII))) + SUFFIX;
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JVM has SHA-256", e);
-        }
+        return Sha256.hex(branch.toString()) + SUFFIX;
     }
 
     static Decision read(Path file) throws IOException {

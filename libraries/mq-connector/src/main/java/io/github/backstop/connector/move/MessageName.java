@@ -2,9 +2,9 @@
 package io.github.backstop.connector.move;
 
 import com.ibm.mq.MQMessage;
+import io.github.backstop.common.Sha256;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
@@ -41,16 +41,12 @@ public record MessageName(String messageId, String qualifier) {
 
     /** The descriptor counts too, because a restarted queue manager may give the token to another message. */
     static MessageName of(MQMessage message, byte[] token) {
-        try {
-            MessageDigest digest = MessageDigest.getInstance("SHA-256");
-            digest.update(token);
-            digest.update(message.correlationId);
-            digest.update((message.getTotalMessageLength() + " " + message.priority + " " + putTime(message))
-                    .getBytes(StandardCharsets.US_ASCII));
-            return of(message.messageId, HEX.formatHex(digest.digest(), 0, QUALIFIER_BYTES));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JDK has SHA-256", e);
-        }
+        MessageDigest digest = Sha256.newDigest();
+        digest.update(token);
+        digest.update(message.correlationId);
+        digest.update((message.getTotalMessageLength() + " " + message.priority + " " + putTime(message))
+                .getBytes(StandardCharsets.US_ASCII));
+        return of(message.messageId, HEX.formatHex(digest.digest(), 0, QUALIFIER_BYTES));
     }
 
     static String putTime(MQMessage message) {

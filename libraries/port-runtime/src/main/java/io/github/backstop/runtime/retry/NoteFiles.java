@@ -1,17 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.runtime.retry;
 
+import io.github.backstop.common.Sha256;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -84,11 +82,6 @@ record NoteFiles(Optional<Path> directory, String suffix, CrashNotes.Trouble tro
     }
 
     private Path file(MessageKey message) {
-        try {
-            return directory.orElseThrow().resolve(HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256")
-                    .digest(message.text().getBytes(StandardCharsets.UTF_8)), 0, 16) + suffix);
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JVM has SHA-256", e);
-        }
+        return directory.orElseThrow().resolve(Sha256.hex(message.text()).substring(0, 32) + suffix);
     }
 }

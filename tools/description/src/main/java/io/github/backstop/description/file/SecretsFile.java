@@ -2,6 +2,7 @@
 package io.github.backstop.description.file;
 
 import io.github.backstop.description.model.Variables;
+import io.github.backstop.platform.CommandWords;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -89,7 +90,7 @@ public final class SecretsFile {
     private static Optional<String> unquoted(String text) {
         Matcher single = SINGLE_QUOTED.matcher(text);
         if (single.matches()) {
-            return Optional.of(single.group(1).replace("'\\''", "'"));
+            return Optional.of(CommandWords.unescaped(single.group(1)));
         }
         return Stream.of(DOUBLE_QUOTED, PLAIN).map(form -> form.matcher(text)).filter(Matcher::matches)
                 .map(found -> found.group(1)).findFirst();

@@ -1,15 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.description.install;
 
+import io.github.backstop.common.Sha256;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.DigestInputStream;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -62,10 +60,6 @@ final class Checksums {
         return file.getFileName().toString().matches("backstop-(jdbc|postgresql).*\\.jar");
     }
 
-    static String ofText(String text) {
-        return HexFormat.of().formatHex(digest().digest(text.getBytes(StandardCharsets.UTF_8)));
-    }
-
     private static String ofFile(Path file, Predicate<String> counts, int depth) throws IOException {
         List<String> entries = new ArrayList<>();
         try (ZipFile zip = new ZipFile(file.toFile(), StandardCharsets.ISO_8859_1)) {
@@ -83,7 +77,7 @@ final class Checksums {
             }
         }
         Collections.sort(entries);
-        return ofText(String.join("\n", entries));
+        return Sha256.hex(String.join("\n", entries));
     }
 
     /** A stream would skip what only the archive's directory lists. */
@@ -100,16 +94,6 @@ final class Checksums {
     }
 
     private static String ofBytes(InputStream in) throws IOException {
-        MessageDigest digest = digest();
-        new DigestInputStream(in, digest).transferTo(OutputStream.nullOutputStream());
-        return HexFormat.of().formatHex(digest.digest());
-    }
-
-    private static MessageDigest digest() {
-        try {
-            return MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException everyJvmHasIt) {
-            throw new IllegalStateException(everyJvmHasIt);
-        }
+        return HexFormat.of().formatHex(Sha256.of(in));
     }
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.description.install;
 
+import io.github.backstop.common.Sha256;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -30,6 +31,6 @@ public record Subscription(String label, String key) {
 
     static Subscription of(String clientId, String name, UnaryOperator<String> values) {
         return new Subscription(name + (clientId.isEmpty() ? "" : " (clientId " + clientId + ")"),
-                Checksums.ofText(values.apply(clientId) + "\n" + values.apply(name)));
+                Sha256.hex(values.apply(clientId) + "\n" + values.apply(name)));
     }
 }

@@ -4,6 +4,7 @@ package io.github.backstop.description.payara;
 import io.github.backstop.description.server.ChildProcess;
 import io.github.backstop.description.server.PrivateFiles;
 import io.github.backstop.description.server.RefusedException;
+import io.github.backstop.platform.CommandWords;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -63,7 +64,7 @@ final class EnvironmentFile {
     /** Returns whether the server needs a restart to get these values. */
     boolean store(Map<String, String> values) throws IOException {
         Map<String, String> before = new TreeMap<>(exports);
-        values.forEach((name, value) -> exports.put(name, "export " + name + "=" + quoted(value)));
+        values.forEach((name, value) -> exports.put(name, CommandWords.export(name, value)));
         boolean changed = !exports.equals(before);
         if (changed) {
             List<String> lines = new ArrayList<>(exports.values());
@@ -103,14 +104,10 @@ final class EnvironmentFile {
 
     private List<Path> loadedFiles() throws IOException {
         return new String(Files.readAllBytes(asenv), StandardCharsets.UTF_8).lines().map(LOADER::matcher)
-                .filter(Matcher::matches).map(line -> Path.of(line.group(1).replace("'\\''", "'"))).toList();
+                .filter(Matcher::matches).map(line -> Path.of(CommandWords.unescaped(line.group(1)))).toList();
     }
 
     private String loader() {
-        return "[ ! -r %1$s ] || . %1$s".formatted(quoted(file.toString()));
-    }
-
-    private static String quoted(String text) {
-        return "'" + text.replace("'", "'\\''") + "'";
+        return "[ ! -r %1$s ] || . %1$s".formatted(CommandWords.quoted(file.toString()));
     }
 }

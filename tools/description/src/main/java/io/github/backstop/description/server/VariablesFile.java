@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.description.server;
 
+import io.github.backstop.platform.CommandWords;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -66,7 +67,7 @@ public final class VariablesFile {
         parts.own.stream().filter(line -> variables.keySet().stream().noneMatch(name -> sets(line, name)))
                 .forEach(lines::add);
         new TreeMap<>(variables).forEach((name, value) -> lines.add(asBytes(
-                shell ? "export " + name + "='" + value.replace("'", "'\\''") + "'" : name + "=" + value)));
+                shell ? CommandWords.export(name, value) : name + "=" + value)));
         lines.add(END);
         lines.addAll(parts.after);
         PrivateFiles.write(file, (String.join("\n", lines) + "\n").getBytes(StandardCharsets.ISO_8859_1));

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.description.write;
 
+import io.github.backstop.platform.CommandWords;
 import java.util.Map;
 import java.util.stream.Collectors;
 
@@ -10,7 +11,7 @@ public final class Quoting {
 
     /** One word of a POSIX shell. */
     public static String shell(String word) {
-        return word.matches("[A-Za-z0-9_./-]+") ? word : "'" + word.replace("'", "'\\''") + "'";
+        return word.matches("[A-Za-z0-9_./-]+") ? word : CommandWords.quoted(word);
     }
 
     /** The value of {@code --property}: asadmin acts on colons, equals signs and quotes that have no backslash. */
