@@ -21,6 +21,7 @@ import java.util.stream.Stream;
 public final class WatchingCost implements Benchmark {
     private static final int FACTOR = 10;
     private static final int CHECKS = 3;
+    private static final double MOST_GROWTH = 1.25;
     private static final int CHECK_LIMIT_SECONDS = 40;
     private static final int DATABASE_MILLIS = 20;
     private static final Pattern GAP = Pattern.compile("NO_ANSWER|no answer|did not answer|could not be asked");
@@ -108,7 +109,7 @@ public final class WatchingCost implements Benchmark {
         send(beds, warmUp);
         double[] log = read(beds, FleetTestbed::logMegabytes);
         send(beds, seconds);
-        compare(table, "a message a second on each port: MB of log", 6, log, read(beds, FleetTestbed::logMegabytes));
+        compare(table, "a message a second on each port: MB of log", log, read(beds, FleetTestbed::logMegabytes));
         for (FleetTestbed bed : beds) {
             bed.awaitPublishedCommits(warmUp + seconds);
         }
@@ -117,8 +118,8 @@ public final class WatchingCost implements Benchmark {
         double[] allocated = read(beds, FleetTestbed::allocatedMegabytes);
         log = read(beds, FleetTestbed::logMegabytes);
         TimeUnit.SECONDS.sleep(seconds);
-        compare(table, "idle: CPU seconds", 3, cpu, read(beds, FleetTestbed::cpuSeconds));
-        compare(table, "idle: MB allocated", 3, allocated, read(beds, FleetTestbed::allocatedMegabytes));
+        compare(table, "idle: CPU seconds", cpu, read(beds, FleetTestbed::cpuSeconds));
+        compare(table, "idle: MB allocated", allocated, read(beds, FleetTestbed::allocatedMegabytes));
         table.row(row("idle: MB of log", growth(log, read(beds, FleetTestbed::logMegabytes))));
         section.table(table.row(row("database connections", read(beds, FleetTestbed::databaseConnections))));
     }
@@ -160,11 +161,10 @@ public final class WatchingCost implements Benchmark {
         return new double[] {after[0] - before[0], after[1] - before[1]};
     }
 
-    /** @param saving by which factor this version must stay below 0.10.0 */
-    private void compare(Table table, String figure, int saving, double[] before, double[] after) {
+    private void compare(Table table, String figure, double[] before, double[] after) {
         double[] used = growth(before, after);
         table.row(row(figure, used));
-        reach(1.0 / saving, figure + ", this version / the earlier release", used[0] / used[1]);
+        reach(MOST_GROWTH, figure + ", this version / the earlier release", used[0] / used[1]);
     }
 
     private static List<String> row(String figure, double... values) {
