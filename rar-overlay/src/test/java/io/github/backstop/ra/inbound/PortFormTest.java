@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.github.backstop.port.management.ListenerPortMXBean;
+import io.github.backstop.port.status.RefusedPorts;
 import io.github.backstop.ra.BackstopActivationSpec;
 import io.github.backstop.ra.BackstopListenerPort;
 import io.github.backstop.ra.server.AdapterLog;
@@ -14,6 +15,7 @@ import io.github.backstop.ra.server.TestBean;
 import io.github.backstop.ra.server.TestNaming;
 import jakarta.resource.ResourceException;
 import jakarta.resource.spi.ActivationSpec;
+import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -179,10 +181,41 @@ class PortFormTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"destinationLookup, jms/orders, queueName=Q1 is invalid", "queueName, a b, queueName=a b is invalid"})
-    void anUnclearQueueIsRefused(String property, String value, String message) {
-        form.giveAll(Map.of(property, value));
+    @CsvSource(delimiter = '|', textBlock = """
+            Q1  | jms/orders |          | queueName=Q1 is invalid
+            a b |            |          | queueName=a b is invalid
+                |            |          | no queue is named
+                | jms/typo   |          | jms/typo does not exist
+            Q1  |            | jms/typo | jms/typo does not exist
+            """)
+    void aPortWithoutAClearQueueIsRefusedWithoutItsApplication(String queue, String lookup, String factory,
+            String message) throws Exception {
+        form.setQueueName(queue);
+        form.setDestinationLookup(lookup);
+        form.setConnectionFactoryLookup(factory);
+        spec.setListenerPort("LP.UNCLEAR");
+        RefusedPorts refused = new RefusedPorts(ManagementFactory.getPlatformMBeanServer());
+        TestBean bean = TestBean.transacted("bean", (any, transaction) -> { });
+        spec.setResourceAdapter(site.adapter());
 
-        assertThatThrownBy(this::activate).hasMessageContaining(message);
+        site.adapter().endpointActivation(bean, spec);
+        assertThat(refused.list()).filteredOn(one -> one.port().equals("LP.UNCLEAR")).singleElement()
+                .satisfies(one -> assertThat(one.reason()).contains(message));
+
+        site.adapter().endpointDeactivation(bean, spec);
+        BackstopListenerPort corrected = new BackstopListenerPort();
+        corrected.setQueueName("Q1");
+        naming.bind(NAME, corrected);
+        site.adapter().endpointActivation(bean, spec);
+        Ports.awaitState("LP.UNCLEAR", "STARTED");
+        assertThat(refused.list()).noneMatch(one -> one.port().equals("LP.UNCLEAR"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"listenerPortJndi, lp/typo", "connectionFactoryLookup, jms/typo", "destinationType, jakarta.jms.Topic"})
+    void aMistakeInTheBeanFailsItsDeployment(String property, String value) {
+        spec.giveAll(Map.of(property, value));
+
+        assertThatThrownBy(this::activate).hasMessageContaining(value);
     }
 }
