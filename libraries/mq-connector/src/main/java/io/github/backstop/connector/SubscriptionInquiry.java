@@ -91,7 +91,7 @@ public final class SubscriptionInquiry {
         String queueManager = manager.getAttributeString(CMQC.MQCA_Q_MGR_NAME, CMQC.MQ_Q_MGR_NAME_LENGTH).strip();
         SubscriptionInquiry inquiry = new SubscriptionInquiry(manager);
         Descriptor descriptor = inquiry.descriptor(CMQC.MQSO_RESUME | CMQC.MQSO_DURABLE);
-        descriptor.getSubName().setVsString(String.join(":", "JMS", queueManager, escape(clientId), escape(name)));
+        descriptor.getSubName().setVsString(fullName(queueManager, clientId, name));
         descriptor.getSelectionString().setVsBufSize(BUFFER);
         try {
             return Optional.of(inquiry.ask(descriptor));
@@ -109,6 +109,11 @@ public final class SubscriptionInquiry {
         Descriptor descriptor = inquiry.descriptor(CMQC.MQSO_CREATE | CMQC.MQSO_PUBLICATIONS_ON_REQUEST);
         descriptor.getObjectString().setVsString(topic);
         return inquiry.ask(descriptor);
+    }
+
+    /** Returns the name under which IBM's client keeps a durable JMS subscription on the queue manager. */
+    public static String fullName(String queueManager, String clientId, String name) {
+        return String.join(":", "JMS", queueManager, escape(clientId), escape(name));
     }
 
     private static String escape(String part) {

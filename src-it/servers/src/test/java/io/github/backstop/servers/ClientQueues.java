@@ -4,6 +4,7 @@ package io.github.backstop.servers;
 import com.ibm.mq.jakarta.jms.MQConnectionFactory;
 import com.ibm.msg.client.jakarta.wmq.WMQConstants;
 import io.github.backstop.qmgr.EmbeddedQueueManager;
+import io.github.backstop.qmgr.QueueView;
 import io.github.backstop.qmgr.record.Recorder;
 import jakarta.jms.JMSConsumer;
 import jakarta.jms.JMSContext;
@@ -64,6 +65,12 @@ final class ClientQueues implements AutoCloseable {
 
     void mqsc(String commands) {
         queueManager.mqsc(commands);
+    }
+
+    /** Returns the queue of the only durable subscription. */
+    String subscriptionQueue() {
+        return queueManager.queues().stream().map(QueueView::name).filter(name -> name.contains("MANAGED.DURABLE"))
+                .findFirst().orElseThrow();
     }
 
     /** Puts the texts in this order and in one unit of work. */

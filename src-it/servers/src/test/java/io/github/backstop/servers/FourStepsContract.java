@@ -68,27 +68,17 @@ abstract class FourStepsContract {
         prepareTheServer();
         migrated.migrate(PROFILE);
         migrated.handOverTheMqsc();
+        migrated.completeTheSubscription();
         install();
         assertThat(console().run("ports")).as("the trial has gone").doesNotContain("LP.ORDERS");
         if (console().run("fleet --missing").contains("LP.ORDERS")) {
             console().run("retire LP.ORDERS");
         }
-        grantTheSubscriptionsQueue();
         commitAndPassTheCheck();
 
         restartFromAnEmptyEnvironment();
         commitAndPassTheCheck();
         poisonIsMovedDeletedAndBroughtBack();
-    }
-
-    /** The queue manager names that queue only when the subscriber first starts. */
-    private void grantTheSubscriptionsQueue() throws InterruptedException {
-        Pattern grant = Pattern.compile("SET AUTHREC PROFILE\\('SYSTEM\\.MANAGED\\.DURABLE.*AUTHADD\\([A-Z,]+\\)");
-        shop.queues().mqsc(await().atMost(ServerProcess.LONGEST_START).pollInterval(Duration.ofSeconds(2))
-                .until(() -> grant.matcher(console().attempt("check").out()).results().findFirst(), Optional::isPresent)
-                .orElseThrow().group());
-        console().run("stop PricePort");
-        eventually(() -> console().run("start PricePort"));
     }
 
     private void poisonIsMovedDeletedAndBroughtBack() throws Exception {
@@ -117,7 +107,6 @@ abstract class FourStepsContract {
     }
 
     private void commitAndPassTheCheck() {
-        // Until its first start, the subscriber gets nothing.
         await().atMost(ServerProcess.LONGEST_START).pollInterval(Duration.ofSeconds(2)).ignoreExceptions()
                 .untilAsserted(() -> assertThat(console().run("ports")).containsPattern("PricePort +(?i)started"));
         String number = String.valueOf(sent.size());

@@ -85,6 +85,16 @@ final class MigratedShop implements AutoCloseable {
                 .replace("* SET AUTHREC PROFILE('TOPIC.prices.BOQ')", "SET AUTHREC PROFILE('TOPIC.prices.BOQ')"));
     }
 
+    /** Does what the MQSC asks of the administrator for a durable subscriber. */
+    void completeTheSubscription() throws IOException {
+        List<String> commands = Files.readAllLines(shop.file(OUTPUT + "/production.mqsc")).stream()
+                .filter(line -> line.matches("\\* (DEFINE SUB\\('|SET AUTHREC PROFILE\\('<DEST of).*"))
+                .map(line -> line.substring(2)).toList();
+        assertThat(commands).hasSize(2);
+        shop.queues().mqsc(commands.get(0));
+        shop.queues().mqsc(commands.get(1).replaceFirst("<.*>", shop.queues().subscriptionQueue()));
+    }
+
     /** Returns the command that installs the migrated file with this build. */
     String install(String arguments) {
         return "\"$NEW\"/bin/backstop install --file " + OUTPUT + "/backstop.yaml " + arguments;

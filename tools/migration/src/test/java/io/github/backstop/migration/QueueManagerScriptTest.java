@@ -3,10 +3,13 @@ package io.github.backstop.migration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.ibm.mq.jakarta.jms.MQConnectionFactory;
+import com.ibm.msg.client.jakarta.wmq.WMQConstants;
 import io.github.backstop.connector.authority.Authority;
 import io.github.backstop.connector.authority.Feature;
 import io.github.backstop.connector.authority.Resource;
 import io.github.backstop.qmgr.EmbeddedQueueManager;
+import jakarta.jms.JMSContext;
 import java.io.BufferedReader;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -15,6 +18,7 @@ import java.io.StringReader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -166,15 +170,41 @@ class QueueManagerScriptTest {
         }
     }
 
-    @Test
-    void theGrantOnADurableSubscriptionsQueueNeedsOnlyItsName() throws IOException {
-        subscribe("prices", "Durable");
-        mq.mqsc("DEFINE QLOCAL(SYSTEM.MANAGED.DURABLE.1)");
+    @ParameterizedTest
+    @ValueSource(strings = {"", "region = 'north'"})
+    void theAdministratorCanGrantASubscriptionsQueueBeforeItsPortFirstStarts(String selector) throws Exception {
+        subscribe("prices/#", "Durable");
+        cell.ejbJar("3.0", "subscriptionDurability=Durable", "subscriptionName=sea:freight",
+                "messageSelector=" + selector);
+        String script = apply(PROFILE);
+        assertThat(mq.queues()).as("the old server may still read the topic")
+                .noneMatch(queue -> queue.name().contains("MANAGED"));
 
-        apply(PROFILE).lines().filter(line -> line.startsWith("* SET") && line.contains("<DEST of"))
-                .forEach(line -> mq.mqsc(line.substring(2).replaceFirst("<.*>", "SYSTEM.MANAGED.DURABLE.1")));
+        mq.mqsc(starred(script, "DEFINE SUB"));
+        String ask = starred(script, "DISPLAY SUB").replaceFirst("DISPLAY ", "");
+        String queue = display(ask).replaceFirst("(?s).*DEST\\((SYSTEM[^)]+)\\).*", "$1");
+        mq.mqsc(starred(script, "<DEST of").replaceFirst("<.*>", queue));
+        assertGranted("QUEUE", queue, Resource.DURABLE_QUEUE);
+        assertThat(display("QLOCAL('" + queue + "')")).contains("BOQNAME(TOPIC.prices.BOQ)");
 
-        assertGranted("QUEUE", "SYSTEM.MANAGED.DURABLE.1", Resource.DURABLE_QUEUE);
+        Map<String, String> bean = cell.plan().ports().get(0).activation();
+        mq.mqsc("ALTER QMGR CHLAUTH(DISABLED)\n"
+                + "SET AUTHREC PROFILE('TOPIC.prices') OBJTYPE(TOPIC) PRINCIPAL('claims') AUTHADD(PUB)");
+        MQConnectionFactory factory = new MQConnectionFactory();
+        factory.setTransportType(WMQConstants.WMQ_CM_CLIENT);
+        factory.setConnectionNameList("127.0.0.1(" + mq.port() + ")");
+        factory.setClientID(bean.get("clientId"));
+        try (JMSContext context = factory.createContext("claims", "secret")) {
+            context.createProducer().setProperty("region", "north").send(context.createTopic("prices/sea"), "early");
+            assertThat(context.createDurableConsumer(context.createTopic("prices/#"), bean.get("subscriptionName"),
+                    selector, false).receiveBodyNoWait(String.class)).isEqualTo("early");
+        }
+        assertThat(display(ask)).as("the client has kept the subscription").contains(queue);
+    }
+
+    private static String starred(String script, String words) {
+        return script.lines().filter(line -> line.matches("\\* [A-Z]+ [A-Z]+.*\\)( DEST)?") && line.contains(words))
+                .findFirst().orElseThrow().substring(2);
     }
 
     @Test

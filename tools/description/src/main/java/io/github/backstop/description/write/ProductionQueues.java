@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.description.write;
 
+import io.github.backstop.connector.SubscriptionInquiry;
+import io.github.backstop.connector.SubscriptionTerms;
 import io.github.backstop.description.application.JndiNames;
 import io.github.backstop.description.application.ProductionProfile;
 import io.github.backstop.description.plan.ApplicationPlan;
@@ -105,12 +107,35 @@ public final class ProductionQueues {
             commands(login).read(login.user(), plain(queue), retriesByTime);
             return;
         }
-        TopicObject topic = new TopicObject(plain(destination.getOrDefault("baseTopicName",
-                activation.getOrDefault("topicName", "${topic of port " + port.name() + "}"))));
+        String topic = plain(destination.getOrDefault("baseTopicName",
+                activation.getOrDefault("topicName", "${topic of port " + port.name() + "}")));
         boolean durable = activation.getOrDefault("subscriptionDurability", "").equalsIgnoreCase("Durable");
         boolean production = ProductionProfile.NAME.equalsIgnoreCase(settings.get("profile"));
-        commands(login).subscribe(port.name(), login.user(), topic, durable, production || retriesByTime,
-                retriesByTime);
+        commands(login).subscribe(port.name(), login.user(), new TopicObject(topic), durable,
+                production || retriesByTime, retriesByTime);
+        if (durable) {
+            Map<String, String> subscriber = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+            port.beans().forEach(bean -> subscriber.putAll(bean.declared()));
+            subscriber.putAll(connection);
+            subscriber.putAll(destination);
+            subscription(commands(login), topic, subscriber);
+        }
+    }
+
+    /** IBM's client resumes a subscription that has its name, topic and selector. No command makes a shared one. */
+    private static void subscription(QueueManagerCommands commands, String topic, Map<String, String> subscriber) {
+        if (Boolean.parseBoolean(subscriber.get("sharedSubscription"))) {
+            commands.sharedSubscription();
+            return;
+        }
+        String manager = subscriber.getOrDefault("queueManager", "*");
+        String name = SubscriptionInquiry.fullName(manager.startsWith("*") ? "<QMNAME>" : manager,
+                subscriber.getOrDefault("clientId", "<clientId>"),
+                subscriber.getOrDefault("subscriptionName", "<subscriptionName>"));
+        boolean byCharacter = topic.matches(".*[*?].*")
+                && subscriber.toString().matches("(?is).*wildcardFormat=CHAR.*");
+        commands.subscription(name, new SubscriptionTerms(topic, subscriber.get("messageSelector"),
+                byCharacter ? SubscriptionTerms.CHARACTERS : SubscriptionTerms.LEVELS));
     }
 
     /** A bean that names its port was written for Backstop. Any other has read its queue on an old server. */

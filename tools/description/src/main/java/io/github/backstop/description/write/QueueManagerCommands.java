@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.description.write;
 
+import io.github.backstop.connector.SubscriptionTerms;
 import io.github.backstop.port.failure.TrashName;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -22,7 +23,12 @@ final class QueueManagerCommands {
     private static final String TOPIC = "TOPIC";
 
     private static final String DURABLE_NOTE = """
-            * A subscription's queue exists once its port has tried to start. Then
+            * Run DEFINE SUB only when the old server and the topic's publishers have
+            * stopped, or a publication can be processed twice. DISPLAY SUB then names
+            * the queue for the grant on <DEST of the subscription>.
+            """;
+    private static final String SHARED_NOTE = """
+            * A shared subscription's queue exists once its port has tried to start. Then
             * DISPLAY SUB(*) DEST names it, and backstop check prints its grant.
             """;
     private static final String TOPIC_BACKOUT_NOTE = """
@@ -43,6 +49,7 @@ final class QueueManagerCommands {
     private final Map<String, NewQueue> created = new LinkedHashMap<>();
     private final Set<String> notes = new LinkedHashSet<>();
     private final Set<Command> definitions = new LinkedHashSet<>();
+    private final Set<Command> subscriptions = new LinkedHashSet<>();
     /** By input queue, whether all its ports retry by time. Any other port needs the threshold. */
     private final Map<String, Boolean> retriedByTime = new LinkedHashMap<>();
     private final Map<Grant, Set<String>> grants = new LinkedHashMap<>();
@@ -105,9 +112,21 @@ final class QueueManagerCommands {
         topic(user, topic, durable ? "SUB,RESUME" : "SUB", true);
         if (durable) { // a generic profile would cover the subscriptions of every application
             grant(user, QUEUE, "<DEST of the subscription of port " + port + ">", CONSUMER_AND_CONSOLE, false);
-            notes.add(DURABLE_NOTE);
         }
         grant(user, QUEUE, "<DEADQ>", PUT_ONLY, false);
+    }
+
+    /** Creates a durable subscription before its port does, so that its queue can be granted with the others. */
+    void subscription(String name, SubscriptionTerms terms) {
+        subscriptions.add(new Command("DEFINE SUB(" + quoted(name) + ") TOPICSTR(" + quoted(terms.topic())
+                + ") WSCHEMA(" + terms.wildcardFormat() + ") DESTCLAS(MANAGED)"
+                + (terms.selector().isEmpty() ? "" : " SELECTOR(" + quoted(terms.selector()) + ")"), false));
+        subscriptions.add(new Command("DISPLAY SUB(" + quoted(name) + ") DEST", false));
+        notes.add(DURABLE_NOTE);
+    }
+
+    void sharedSubscription() {
+        notes.add(SHARED_NOTE);
     }
 
     /**
@@ -159,6 +178,7 @@ final class QueueManagerCommands {
                 + ") DEFPSIST(YES) MAXMSGL(4194132) MAXDEPTH(100000)", queue.known())));
         topics.forEach((name, topic) -> all.add(new Command(
                 topic.text() + String.join("", models.getOrDefault(name, Set.of())), topic.complete())));
+        all.addAll(subscriptions);
         grants.forEach((grant, authorities) -> all.add(new Command("SET AUTHREC " + grant.object() + " PRINCIPAL("
                 + quoted(grant.user().isEmpty() ? "<user>" : grant.user()) + ") AUTHADD("
                 + String.join(",", authorities) + ")", grant.known() && isUser(grant.user()))));

@@ -13,9 +13,9 @@ import java.util.Map;
  * subscription name of the bean. The topic is written as topicName, which Liberty leaves alone.
  */
 final class TopicPlan {
-    /** Only the old subscription has what is published until the port's first start, and both get what follows. */
-    static final String KEEP_BACKLOG = ". Stop the publishers before the port first starts. If DISPLAY SUB(*) DEST "
-            + "then shows a new subscription beside the old one, run backstop queue-work PORT move OLD.QUEUE "
+    /** Only the old subscription has what is published until the new one exists, and both get what follows. */
+    static final String KEEP_BACKLOG = ". Stop the publishers before the MQSC is run. If DISPLAY SUB(*) DEST shows a "
+            + "second subscription once the port has started, run backstop queue-work PORT move OLD.QUEUE "
             + "NEW.QUEUE, and once the old queue is empty, DELETE SUB for the old one. Then start the publishers";
 
     private static final String DURABLE = "Durable";
