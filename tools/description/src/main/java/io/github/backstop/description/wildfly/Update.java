@@ -41,9 +41,13 @@ final class Update {
     private final Set<String> activations = new LinkedHashSet<>();
     private final List<String> archives = new ArrayList<>();
 
-    /** Also installs the modules of the drivers, which nothing uses until the operations have run. */
-    Update(Configuration configuration, DriverModules modules, Deployments deployments, Work work)
-            throws IOException, RefusedException {
+    /**
+     * Also installs the modules of the drivers, which nothing uses until the operations have run.
+     *
+     * @param own the objects of the file
+     */
+    Update(Configuration configuration, DriverModules modules, Deployments deployments, Work work,
+           Set<ServerObject.Id> own) throws IOException, RefusedException {
         this.configuration = configuration;
         this.modules = modules;
         this.deployments = deployments;
@@ -59,6 +63,10 @@ final class Update {
         work.changes().forEach(change -> changed.add(change.object().id()));
         if (work.restart()) {
             removeEmptiedPorts();
+            // A value that stays on a port's object would need another restart when it changes.
+            work.objects().stream().filter(object -> object.kind() == Kind.PORT && own.contains(object.id())
+                    && !changed.contains(object.id()))
+                    .forEach(port -> port(new Change(Optional.of(port), Optional.of(port), false)));
         }
         for (Change change : work.changes()) {
             take(change);

@@ -27,6 +27,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -42,6 +43,8 @@ public final class WildFlyDriver implements ServerDriver {
     private final DriverModules modules;
     /** By JNDI name, from the last reading. */
     private Map<String, XmlElement> adminObjects = Map.of();
+    /** What the file has, or had. */
+    private Set<ServerObject.Id> own = Set.of();
 
     public WildFlyDriver(ServerLocation location) throws RefusedException {
         this.location = location;
@@ -73,6 +76,7 @@ public final class WildFlyDriver implements ServerDriver {
             throws IOException, InterruptedException, RefusedException {
         WildFlyServer server = server();
         adminObjects = server.configuration().adminObjects();
+        own = known.stream().map(ServerObject::id).collect(Collectors.toSet());
         return new ConfigurationReader(server.configuration(), modules, server.deployments()).read(known);
     }
 
@@ -119,8 +123,13 @@ public final class WildFlyDriver implements ServerDriver {
                     + Resources.RAR + ". Use a new server, or backstop render.");
         }
         server.deployments().requireRoomFor(archives(work));
+        boolean startsTheAdapter = work.restart()
+                || work.changes().stream().map(this::interruption).anyMatch(Interruption.ALL_PORTS::equals);
         for (ServerObject object : work.objects()) {
             requireSingleLines(object);
+            if (startsTheAdapter) {
+                PropertySetters.require(object);
+            }
         }
         if (!variables(work).isEmpty()) {
             VariablesFile.check(home.settings(), variables(work).keySet());
@@ -178,7 +187,7 @@ public final class WildFlyDriver implements ServerDriver {
     public void apply(Work work) throws IOException, InterruptedException, RefusedException {
         WildFlyServer server = server();
         boolean restarts = work.restart() || server.process().isEmpty();
-        Update update = new Update(server.configuration(), modules, server.deployments(), work);
+        Update update = new Update(server.configuration(), modules, server.deployments(), work, own);
         if (!restarts) {
             changeWhileRunning(server, update, work);
             return;

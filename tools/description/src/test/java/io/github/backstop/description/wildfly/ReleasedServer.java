@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /** The files of a stopped server that 0.14.0 has set up. It has no programs. */
 final class ReleasedServer {
@@ -61,6 +62,7 @@ final class ReleasedServer {
         Configuration configuration = Configuration.read(home.resolve(CONFIGURATION));
         return new Update(configuration, new DriverModules(home.resolve("modules")),
                 new Deployments(configuration, home.resolve("standalone")),
-                new Work(List.of(changes), objects, Map.of(), Set.of(), restart));
+                new Work(List.of(changes), objects, Map.of(), Set.of(), restart),
+                objects.stream().map(ServerObject::id).collect(Collectors.toSet()));
     }
 }

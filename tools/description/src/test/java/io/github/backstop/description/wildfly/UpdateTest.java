@@ -104,6 +104,18 @@ class UpdateTest {
     }
 
     @Test
+    void anyRestartPreparesAnAdoptedPortForChangesWithoutOne() throws Exception {
+        List<ServerObject> port = List.of(server.read(Kind.PORT, "lp/orders"));
+
+        assertThat(server.update(false, port).resources()).isEmpty();
+        assertThat(server.update(true, port).resources()).contains("/system-property=" + SESSIONS + ":add(value=\"1\")",
+                PORT + "/config-properties=maximumSessions:add(value=\"${" + SESSIONS + ": }\")");
+
+        storeThePortAsInstallDoes();
+        assertThat(server.update(true, port).resources()).isEmpty();
+    }
+
+    @Test
     void aRemovedPortIsEmptiedAtOnceAndDeletedAtTheNextRestart() throws Exception {
         storeThePortAsInstallDoes();
         Change removal = new Change(Optional.of(server.read(Kind.PORT, "lp/orders")), Optional.empty(), false);

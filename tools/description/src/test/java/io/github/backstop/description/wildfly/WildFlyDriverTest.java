@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -139,6 +140,24 @@ class WildFlyDriverTest {
 
         server.change("sample.jar", "backstop.ear");
         assertThatThrownBy(() -> driver.validate(RESTART)).hasMessageContaining("runs backstop.ear");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"PORT, lp/orders, maximumSessions", "FACTORY, jms/backstop, hostName",
+        "DESTINATION, jms/orders, baseQueueName"})
+    void aMisspeltNameIsNotTakenIntoARestart(Kind kind, String name, String property) throws Exception {
+        ServerObject object = server.read(kind, name);
+        Map<String, String> typed = new HashMap<>(object.properties());
+        typed.put(property + "s", "1");
+        List<ServerObject> misspelt = List.of(object.withProperties(typed));
+        WildFlyDriver driver = server.driver(NODE_ID);
+
+        assertThatThrownBy(() -> driver.validate(new Work(List.of(), misspelt, Map.of(), Set.of(), true)))
+                .hasMessageContainingAll(name, property + "s", "did you mean " + property + "?");
+        assertThatCode(() -> driver.validate(new Work(List.of(), misspelt, Map.of(), Set.of(), false)))
+                .doesNotThrowAnyException();
+        assertThatCode(() -> driver.validate(new Work(List.of(), List.of(object), Map.of(), Set.of(), true)))
+                .doesNotThrowAnyException();
     }
 
     @Test
