@@ -49,20 +49,7 @@
     <properties.backstop listenerPortJndi="lp/OrderPort"/>
   </jmsActivationSpec>
 
-  <library id="postgresql">
-    <fileset dir="${server.config.dir}/jdbc" includes="postgresql.jar,backstop-postgresql.jar"/>
-  </library>
-  <dataSource id="orders" jndiName="jdbc/Orders" type="javax.sql.XADataSource" validationTimeout="5s">
-    <jdbcDriver libraryRef="postgresql" javax.sql.XADataSource="io.github.backstop.postgresql.BackstopXADataSource"/>
-    <properties.postgresql serverName="${DB_HOST}" portNumber="${DB_PORT}" databaseName="${DB_NAME}"
-                           user="${DB_USER}" password="${DB_PASSWORD}" socketTimeout="60"/>
-  </dataSource>
-  <dataSource id="journal" jndiName="jdbc/journal" type="javax.sql.DataSource" transactional="false"
-              validationTimeout="5s">
-    <jdbcDriver libraryRef="postgresql"/>
-    <properties.postgresql serverName="${DB_HOST}" portNumber="${DB_PORT}" databaseName="${JOURNAL_DB_NAME}"
-                           user="${JOURNAL_DB_USER}" password="${JOURNAL_DB_PASSWORD}" socketTimeout="60"/>
-  </dataSource>
+@@ kubernetes.yaml liberty-server.xml ~ dataSource|jdbcDriver|library|<file |<properties  ~ drivers/driver ~ jdbc/postgresql ~ drivers/ ~ jdbc/ ~ \{env\. ~ {
 
   <application type="ear" location="backstop-no-rar.ear"/>
   <application type="ejb" location="order-service.jar"/>

@@ -102,6 +102,16 @@ final class DescribedShop implements AutoCloseable {
         WebSphereCell.toJavax(jakarta, shop.file("shop/" + queue.toLowerCase(Locale.ROOT) + "-" + build + ".jar"));
     }
 
+    /** Puts the manual's entries for a shared journal into the file. */
+    void addTheJournal() throws IOException, SQLException {
+        shop.database().execute("grant create on schema public to clerk");
+        String[] sections = Files.readString(shop.file("docs/reference/journal.md"))
+                .replaceFirst("(?s).*?```yaml\n(.*?)```.*", "$1").split("dataSources:\n");
+        shop.change(FILE, "\ndataSources:\n", "\n" + sections[0] + "dataSources:\n" + sections[1]
+                .replace("5432", String.valueOf(shop.database().port())).replace("Name: backstop", "Name: postgres")
+                .replace("user: backstop", "user: clerk").replace("JOURNAL_PASSWORD", "DB_PASSWORD"));
+    }
+
     void changeThePasswords() throws IOException, SQLException {
         setThePasswords("new ");
     }

@@ -98,6 +98,16 @@ abstract class FirstWeekContract {
                 + "--include='*.xml' --include='*.log' || true")).as("files with a secret").isEmpty();
         team.assertOnlyTheOwnerReadsSecrets();
         afterTheWeek();
+        shareTheJournal();
+    }
+
+    private void shareTheJournal() throws Exception {
+        team.addTheJournal();
+        install("");
+        assertAllIsWell();
+        assertThat(shop.database().query("select distinct port from backstop_known_port"))
+                .containsExactlyInAnyOrder(ORDERS, REFUNDS, RETURNS);
+        assertThat(install("")).contains("Nothing to change.");
     }
 
     private void changeRetryFor() throws Exception {

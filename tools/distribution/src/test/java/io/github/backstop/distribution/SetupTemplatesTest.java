@@ -41,7 +41,10 @@ class SetupTemplatesTest {
                 .contains("xa-data-source=shop:add", "connection-definitions=backstop:add", "recovery-username=",
                         "admin-objects=OrderPort/config-properties=keepOrder:add(value=\"${env.MQ_KEEP_ORDER: }\")");
         assertThat(setup.resolve("kubernetes/server.xml")).content()
-                .contains("recoverOnStartup=\"true\"", "password=\"${MQ_PASSWORD}\"");
+                .contains("recoverOnStartup=\"true\"", "password=\"${MQ_PASSWORD}\"")
+                .containsSubsequence("<dataSource id=\"orders\"", "BackstopXADataSource", "/jdbc/postgresql.jar",
+                        "/jdbc/backstop-postgresql.jar", "socketTimeout=\"60\"", "<dataSource id=\"journal\"",
+                        "password=\"${JOURNAL_DB_PASSWORD}\"").doesNotContain("drivers/");
     }
 
     /** The wrapper's own test gives these properties to the real drivers. */

@@ -38,6 +38,10 @@ public final class WildFlyObjects {
     static final String VALIDATION = "validationQuery";
     static final String ENABLED = "enabled";
 
+    private static final String JOURNAL = "backstop.journal.dataSource";
+    /** The console's jboss-web.xml reads it. */
+    private static final String CONSOLES_DEPENDENCY = "backstop-console.dependsOn";
+
     /** WildFly needs a javax.sql.DataSource. Most pooling classes are one as well, but these are not. */
     private static final Map<String, String> UNPOOLED = Map.of(
             "com.ibm.db2.jcc.DB2ConnectionPoolDataSource", "com.ibm.db2.jcc.DB2SimpleDataSource",
@@ -59,8 +63,12 @@ public final class WildFlyObjects {
     private List<ServerObject> all() {
         List<ServerObject> objects = new ArrayList<>();
         plan.setup().timeout(TargetServer.WILDFLY).ifPresent(seconds -> objects.add(setting(TIMEOUT, "" + seconds)));
-        plan.setup().runtime().propertiesOn(TargetServer.WILDFLY)
-                .forEach((name, value) -> objects.add(setting(SYSTEM_PROPERTY + name, value)));
+        Map<String, String> properties = plan.setup().runtime().propertiesOn(TargetServer.WILDFLY);
+        if (properties.containsKey(JOURNAL)) {
+            properties.put(JOURNAL, dialect.jndi(properties.get(JOURNAL)));
+            properties.put(CONSOLES_DEPENDENCY, properties.get(JOURNAL));
+        }
+        properties.forEach((name, value) -> objects.add(setting(SYSTEM_PROPERTY + name, value)));
         plan.setup().runtime().names().forEach((name, value) -> objects.add(setting(JNDI_STRING + name(name), value)));
         objects.add(ServerObject.of(Kind.ADAPTER, ADAPTER, dialect.values(plan.adapter()))
                 .withFiles(List.of(Path.of(plan.namespace().adapter()))));

@@ -42,8 +42,9 @@ public final class ServerSettings {
     public static Optional<String> coreThreads(Installation plan) {
         boolean keepThreads = plan.ports().stream().anyMatch(port -> port.activation().containsKey("nonASFTimeout")
                 || port.settings().containsKey("messageRetention"));
-        long threads = plan.ports().stream()
-                .mapToLong(port -> Long.parseLong(port.settings().getOrDefault("maximumSessions", "1")) + 1).sum();
+        // A variable's value is not known here.
+        long threads = plan.ports().stream().map(port -> port.settings().getOrDefault("maximumSessions", "1").strip())
+                .mapToLong(sessions -> (sessions.contains("${") ? 1 : Long.parseLong(sessions)) + 1).sum();
         boolean cdi = plan.origin().liberty().features().stream().anyMatch(feature -> feature.matches("(?i)cdi.*"))
                 || plan.applications().stream().anyMatch(one -> one.contents().apis().uses("inject\\..*").isPresent());
         long starting = cdi && plan.applications().size() > 2 ? 2L * plan.applications().size() : 0;

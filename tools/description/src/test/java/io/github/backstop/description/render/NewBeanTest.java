@@ -62,6 +62,23 @@ class NewBeanTest {
     }
 
     @Test
+    void theNumberOfSessionsCanBeAVariable() throws IOException {
+        Run run = project.render(example.replace("queueName: ORDERS", "queueName: ORDERS\n    maximumSessions: ${N}"));
+
+        assertThat(run.exit()).as(run.err()).isZero();
+        assertThat(project.written("liberty-server.xml")).contains("maximumSessions=\"${env.N}\"");
+    }
+
+    @Test
+    void theJournalsDataSourceHasEachServersSpelling() throws IOException {
+        project.render(example + "server:\n  properties:\n    backstop.journal.dataSource: jdbc/shop\n");
+
+        assertThat(project.written("wildfly.cli")).contains("journal.dataSource:add(value=\"java:/jdbc/shop\")",
+                "backstop-console.dependsOn:add(value=\"java:/jdbc/shop\")");
+        assertThat(project.written("liberty-jvm.options")).contains("journal.dataSource=jdbc/shop\n");
+    }
+
+    @Test
     void theMqscDefinesTheQueuesOfANewBean() throws IOException {
         project.render(example);
 
