@@ -34,13 +34,17 @@ final class ConsoleLogin {
     HttpPortConsole console(ServerDriver driver, String operatorPassword, Map<String, String> environment)
             throws IOException, InterruptedException, RefusedException {
         Map<String, String> settings = new HashMap<>(environment);
-        boolean asOperator = user == null && passwordFile == null && tokenFile == null && !operatorPassword.isEmpty();
-        if (asOperator || user != null) {
-            settings.put(USER, asOperator ? "operator" : user);
+        boolean asUser = user != null || passwordFile != null;
+        if (asUser && tokenFile != null) {
+            throw new RefusedException("Log in either with --token-file or as a user, not both.");
+        }
+        boolean asOperator = !asUser && tokenFile == null && !operatorPassword.isEmpty();
+        if (asOperator || asUser) {
             settings.remove(TOKEN);
         } else if (tokenFile != null) {
             settings.remove(USER);
         }
+        Optional.ofNullable(asOperator ? "operator" : user).ifPresent(name -> settings.put(USER, name));
         Optional.ofNullable(tokenFile).ifPresent(file -> settings.put(TOKEN, file));
         Optional.ofNullable(passwordFile).ifPresent(file -> settings.put("BACKSTOP_PASSWORD_FILE", file));
         if (!settings.containsKey(USER) && !settings.containsKey(TOKEN)) {
