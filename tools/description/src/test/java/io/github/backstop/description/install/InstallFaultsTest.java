@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.github.backstop.description.server.RefusedException;
 import io.github.backstop.description.server.ServerObject.Id;
 import io.github.backstop.description.server.ServerObject.Kind;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
@@ -31,9 +32,9 @@ class InstallFaultsTest {
         final Map<Id, Map<String, String>> before;
         final Set<String> mayStop = new TreeSet<>();
 
-        Trial(long seed, int step) throws Exception {
+        Trial(long seed) throws Exception {
             Random random = new Random(seed);
-            team = new Team(directory.resolve(String.valueOf(step)));
+            team = new Team(Files.createTempDirectory(directory, "trial"));
             team.install();
             team.portOnServer("orders").put("description", "typed by hand");
             before = team.server.state();
@@ -101,22 +102,32 @@ class InstallFaultsTest {
 
     @ParameterizedTest
     @MethodSource("seeds")
-    void aKilledInstallationCanBeRepeatedOrTakenBack(long seed) throws Exception {
+    void aKilledInstallationCanBeRepeated(long seed) throws Exception {
         boolean killed = true;
         for (int step = 0; killed; step++) {
-            Trial trial = new Trial(seed, step);
+            Trial trial = new Trial(seed);
             killed = trial.isKilledAt(step);
             if (!killed) {
                 assertThat(trial.mayStop).containsAll(trial.team.server.interrupted);
             }
-            if (step % 2 == 0) {
-                trial.team.install();
-                trial.assertRuns(trial.after());
-                trial.team.install();
-                assertThat(trial.team.output).contains("Nothing to change.");
-                assertThat(trial.team.server.interrupted).isEmpty();
-            }
-            trial.isKilledAt(step, "--previous");
+            trial.team.install();
+            trial.assertRuns(trial.after());
+            trial.team.install();
+            assertThat(trial.team.output).contains("Nothing to change.");
+            assertThat(trial.team.server.interrupted).isEmpty();
+            trial.team.install("--previous");
+            trial.assertRuns(trial.before);
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void aKilledInstallationCanBeTakenBack(long seed) throws Exception {
+        boolean killed = true;
+        for (int step = 1; killed; step++) { // the first only reads
+            Trial trial = new Trial(seed);
+            killed = trial.isKilledAt(step);
+            killed |= trial.isKilledAt(step, "--previous");
             trial.team.install("--previous");
             trial.assertRuns(trial.before);
         }
@@ -126,7 +137,7 @@ class InstallFaultsTest {
     @MethodSource("seeds")
     void aRefusedStepIsTakenBack(long seed) throws Exception {
         for (int step = 0; true; step++) {
-            Trial trial = new Trial(seed, step);
+            Trial trial = new Trial(seed);
             trial.team.server.refuseAt = step;
             try {
                 trial.team.install();
@@ -147,7 +158,7 @@ class InstallFaultsTest {
     void aKillOnTheWayBackEndsAtTheEarlierSetUp() throws Exception {
         boolean killed = true;
         for (int step = 0; killed; step++) {
-            Trial trial = new Trial(0, step);
+            Trial trial = new Trial(0);
             trial.team.release("orders", FakeServer.BROKEN);
             try {
                 killed = trial.isKilledAt(step);
