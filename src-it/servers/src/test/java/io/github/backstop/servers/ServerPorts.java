@@ -5,6 +5,7 @@ import com.sun.tools.attach.AgentInitializationException;
 import com.sun.tools.attach.AgentLoadException;
 import com.sun.tools.attach.AttachNotSupportedException;
 import com.sun.tools.attach.VirtualMachine;
+import io.github.backstop.port.check.Finding;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -23,10 +24,6 @@ import javax.management.remote.JMXServiceURL;
  * server needs a setting for it.
  */
 final class ServerPorts implements AutoCloseable {
-    // the columns of a finding
-    private static final int RULE = 1;
-    private static final int REMEDY = 4;
-
     private final JMXConnector connector;
     private final MBeanServerConnection beans;
 
@@ -66,21 +63,22 @@ final class ServerPorts implements AutoCloseable {
 
     /** Returns the fixes that the check of this port and its server gives. */
     List<String> fixes(String port) throws IOException, JMException {
-        return check(port).map(row -> row[REMEDY]).toList();
+        return check(port).map(Finding::remedy).toList();
     }
 
     /** Returns that check's findings of one rule, each as a line. */
     List<String> findings(String port, String rule) throws IOException, JMException {
-        return check(port).filter(row -> row[RULE].equals(rule)).map(row -> String.join("; ", row)).toList();
+        return check(port).filter(finding -> finding.rule().equals(rule))
+                .map(finding -> String.join("; ", finding.toRow())).toList();
     }
 
-    private Stream<String[]> check(String port) throws IOException, JMException {
+    private Stream<Finding> check(String port) throws IOException, JMException {
         ObjectName check = new ObjectName("io.github.backstop:type=Check,name=" + ObjectName.quote(port));
         String[][] ofPort = (String[][]) beans.invoke(check, "checkPort", null, null);
         String[][] ofServer = (String[][]) beans.invoke(check, "checkServer", new Object[] {new String[] {port}},
                 new String[] {String[].class.getName()});
         // The server's first row is its node id.
-        return Stream.concat(Stream.of(ofPort), Stream.of(ofServer).skip(1));
+        return Stream.concat(Stream.of(ofPort), Stream.of(ofServer).skip(1)).map(Finding::ofRow);
     }
 
     /** Returns every port of the server. */
