@@ -85,7 +85,7 @@ class AuditFirstTest extends Incident {
         afterAnnouncement = () -> assertThatNoException().isThrownBy(() -> sender.put("BOQ", urgent));
 
         assertThat(console.send("POST /ports/LP.ORDERS/queue-work?verb=move&queue=BOQ&target=OTHER&most=2"))
-                .contains("move of queue BOQ to OTHER: 2 messages");
+                .contains("move of queue BOQ: 2 messages");
 
         assertThat(bodies("BOQ")).containsExactly("urgent");
         assertThat(audited("moved from BOQ to OTHER")).containsExactlyInAnyOrderElementsOf(announced);

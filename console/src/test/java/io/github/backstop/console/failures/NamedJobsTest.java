@@ -98,7 +98,7 @@ class NamedJobsTest extends Incident {
         sender.put("OTHER", 5, i -> Sender.text("m" + i));
 
         assertThat(console.send(MOVE + "OTHER&target=REFUNDS&most=2")).startsWith("200")
-                .contains("move of queue OTHER to REFUNDS: 2 messages");
+                .contains("move of queue OTHER: 2 messages");
         assertThat(console.send(MOVE + "OTHER&target=REFUNDS")).startsWith("409").contains("1 of 3", "MQRC_Q_FULL");
         assertThat(console.send(MOVE + "OTHER&target=RETURNS@QM1")).startsWith("409");
         assertThat(console.send(MOVE + "OTHER&target=ORDERS.TRASH")).startsWith("409").contains("is a trash queue");
@@ -110,5 +110,18 @@ class NamedJobsTest extends Incident {
         assertThat(bodies("OTHER")).containsExactly("m3", "m4");
         assertThat(console.failures.jobs().recent().jobs()).extracting(JobStatus::action, JobStatus::done)
                 .containsExactly(tuple(Action.MOVE, 0), tuple(Action.MOVE, 1), tuple(Action.MOVE, 2));
+    }
+
+    @Test
+    @Tag("console")
+    void noMessageOvertakesOneThatIsTooLongForTheTarget() throws Exception {
+        startApi(true);
+        stoppedPort("ORDERS");
+        queueManager.mqsc("ALTER QLOCAL(REFUNDS) MAXMSGL(100)");
+        sender.put("OTHER", 3, i -> Sender.text(i == 1 ? "long".repeat(100) : "m" + i));
+
+        assertThat(console.send(MOVE + "OTHER&target=REFUNDS")).startsWith("409").contains("1 of 3", "2030");
+
+        assertThat(bodies("REFUNDS")).containsExactly("m0");
     }
 }

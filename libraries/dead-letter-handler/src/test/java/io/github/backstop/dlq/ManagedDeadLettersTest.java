@@ -146,7 +146,7 @@ class ManagedDeadLettersTest {
         assertThat(letters.workOn("browse", "DLQ", "", "", 1000, 100, "", "alice"))
                 .contains("MQDLH.Reason: MQRC_Q_FULL 2053");
         assertThat(letters.workOn("copy", "DLQ", "B", id(0), 0, 0, "", "alice"))
-                .isEqualTo("copy of queue DLQ to B: 1 messages");
+                .isEqualTo("copy of queue DLQ: 1 messages");
         String exported = letters.workOn("export", "B", "", "", 1000, 0, "", "alice");
         letters.workOn("delete", "B", "", "", 1, 0, "", "alice");
         assertThat(site.depth("B")).isZero();
