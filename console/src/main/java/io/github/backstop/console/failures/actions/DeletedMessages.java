@@ -72,11 +72,11 @@ final class DeletedMessages {
     }
 
     /**
-     * Only the index knows whose a failed message is, and only its items have a fingerprint. Any other item names the
-     * port through which it was deleted, which proves something only on that port's own queue.
+     * Only the index knows whose a failed message is. Any other item names the port through which it was deleted,
+     * which proves something only on that port's own queue.
      */
     private String portOf(StoredJobs.Job job, JobItem item, String from) {
-        if (!item.fingerprint().isEmpty()) {
+        if (item.isFromIndex()) {
             return item.port();
         }
         boolean ofInput = !job.definition().ports().contains("") && ports.isReachable(item.port())

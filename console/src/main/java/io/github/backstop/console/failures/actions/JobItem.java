@@ -61,6 +61,10 @@ record JobItem(int number, String name, String messageId, String fingerprint, St
         return name.isEmpty();
     }
 
+    boolean isFromIndex() {
+        return !fingerprint.isEmpty();
+    }
+
     JobItem described(Descriptor found) {
         return new JobItem(number, name, messageId, fingerprint, port, actor, queueKey, queue, source, target, refusal,
                 seen, Optional.of(found));

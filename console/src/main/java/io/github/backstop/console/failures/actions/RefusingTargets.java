@@ -2,6 +2,7 @@
 package io.github.backstop.console.failures.actions;
 
 import io.github.backstop.console.text.Refusals;
+import io.github.backstop.fleet.queues.Action;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -28,10 +29,14 @@ final class RefusingTargets {
         return Optional.ofNullable(reasons.get(item.target()));
     }
 
-    /** A trash queue must take whatever its port's queues hold, so there even a message's size is its fault. */
+    /**
+     * A trash queue must take whatever its port's queues hold, so there even a message's size is its fault. So it is in
+     * the move of a queue by its name, whose messages must keep their order.
+     */
     boolean isTargetsFault(JobItem item, String refusal) {
+        boolean takesAll = job.keepsMessages() || (job.action() == Action.MOVE && !item.isFromIndex());
         return !job.dryRun() && Refusals.comesFrom(refusal, item.target())
-                && (job.keepsMessages() || !Refusals.concernsOneMessage(refusal));
+                && (takesAll || !Refusals.concernsOneMessage(refusal));
     }
 
     /** Gives up the item's target, and returns whether the job has messages for another. */
