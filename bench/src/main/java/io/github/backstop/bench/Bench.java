@@ -42,7 +42,8 @@ public final class Bench {
             Map.entry("17", () -> BulkCost.ROUND_TRIPS),
             Map.entry("18", () -> BulkCost.TIMES),
             Map.entry("19", () -> BulkCost.HEAP),
-            Map.entry("20", () -> BulkCost.KILLS)));
+            Map.entry("20", () -> BulkCost.KILLS),
+            Map.entry("21", () -> BulkCost.HEAP_OF_LISTS)));
 
     private Bench() {
     }

@@ -12,7 +12,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Benchmarks 17 to 20: what work on many messages costs, and what a kill does to it. */
+/** Benchmarks 17 to 21: what work on many messages costs, and what a kill does to it. */
 public enum BulkCost implements Benchmark {
     ROUND_TRIPS {
         @Override
@@ -93,6 +93,26 @@ public enum BulkCost implements Benchmark {
             new KilledMove(site).run(setting.form().name().equals("smoke") ? 1 : 10);
             return new Section("20. A move whose console is killed").say("Each kill came in the middle of a batch. "
                     + "No message was lost, doubled or reordered.");
+        }
+    },
+    HEAP_OF_LISTS {
+        @Override
+        Section measure(BulkSite site, Setting setting) throws IOException {
+            Section section = new Section("21. The heap of jobs that list a queue first").say("As 19, during a "
+                    + "redrive, a delete by the queue's name, its undo, and the purge of another such delete.");
+            Table table = new Table("messages", "live heap, MB", "round trips for each in a job", "seconds");
+            int most = MANY / (setting.form().name().equals("smoke") ? 100 : 1);
+            List<Double> heaps = new ArrayList<>();
+            for (int count : List.of(most / 10, most)) {
+                site.fill("DLQ", count, SMALL);
+                Cost cost = site.run(BulkStep.HEAP_OF_LISTS, count);
+                table.row(label(count, SMALL), Sample.number(cost.value()), Sample.number(cost.trips() / 5),
+                        Sample.number(cost.seconds()));
+                heaps.add(cost.value());
+            }
+            section.reach(Reach.atMost(1.5, "heap for " + label(most, SMALL) + ", against a tenth as many",
+                    Sample.of(List.of(heaps.get(1) / heaps.get(0))), true));
+            return section.table(table);
         }
     };
 

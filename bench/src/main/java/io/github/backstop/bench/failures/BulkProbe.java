@@ -7,12 +7,12 @@ import static io.github.backstop.bench.failures.ConsoleProbe.until;
 
 import com.ibm.mq.MQException;
 import io.github.backstop.bench.inflow.Inflow;
-import io.github.backstop.console.deadletters.DeadLetters;
 import io.github.backstop.console.deadletters.RedriveWish;
 import io.github.backstop.console.failures.JobRequest;
 import io.github.backstop.console.failures.JobState;
 import io.github.backstop.console.failures.JobStatus;
 import io.github.backstop.console.failures.MessageQuery;
+import io.github.backstop.console.failures.QueueRange;
 import io.github.backstop.console.failures.Selection;
 import io.github.backstop.console.failures.service.FailureServices;
 import io.github.backstop.dlq.QueueWork;
@@ -55,6 +55,10 @@ public final class BulkProbe {
     private static final Duration RARE_POLL = Duration.ofMillis(200);
     /** Messages that take longer than one such poll at 2 ms. */
     private static final int LAST_BATCHES = 150;
+
+    private interface Work {
+        void run() throws IOException;
+    }
 
     private final AtomicLong secondsAhead = new AtomicLong();
     private final AtomicLong delivered;
@@ -113,11 +117,8 @@ public final class BulkProbe {
             case MOVE -> finish(start(Action.MOVE, "OTHER", ""), count);
             case DELETE -> delete = finish(start(Action.DELETE, "", ""), count);
             case UNDO -> finish(services.jobs().undo(delete, OPERATOR), count);
-            case PURGE -> purge();
-            case REDRIVE -> {
-                RedriveWish all = new RedriveWish("", "", 0, 0, false);
-                finish(services.jobs().redrive(port, new DeadLetters(JMX).select(port, all), all, OPERATOR), count);
-            }
+            case PURGE -> purge(count);
+            case REDRIVE -> redrive(count);
             case RESEND -> finish(start(Action.RESEND, "", port), count);
             case RESEND_TO_RUNNING_PORT, CONSUME -> consume(count, step != BulkStep.CONSUME);
             case PLAIN_MOVE -> plain.move("BOQ", "OTHER", count);
@@ -129,7 +130,19 @@ public final class BulkProbe {
                 expect(count, end.done() + end.inDoubt());
             }
             case HEAP -> {
-                return heap(count);
+                return heap(() -> {
+                    export(count);
+                    finish(start(Action.MOVE, "OTHER", ""), count);
+                });
+            }
+            case HEAP_OF_LISTS -> {
+                return heap(() -> {
+                    redrive(count);
+                    deleteByName(count);
+                    finish(services.jobs().undo(delete, OPERATOR), count);
+                    deleteByName(count);
+                    purge(count);
+                });
             }
         }
         return (System.nanoTime() - begin) / 1e6;
@@ -179,12 +192,20 @@ public final class BulkProbe {
                 () -> start(Action.MOVE, "OTHER", ""));
     }
 
-    private void purge() {
+    private void redrive(int count) {
+        finish(services.jobs().redrive(port, new RedriveWish("", "", 0, 0, false), OPERATOR), count);
+    }
+
+    private void deleteByName(int count) {
+        delete = finish(services.jobs().deleteFromQueue(new QueueRange(port, "BOQ", "", count), false, OPERATOR), count);
+    }
+
+    private void purge(int count) {
         journal.database().transaction(connection -> Sql.update(connection,
                 "update backstop_job set kept_until = ? where id = ?", Instant.now().minusSeconds(60), delete));
         secondsAhead.addAndGet(Duration.ofMinutes(11).toSeconds()); // the next housekeeping
-        until(() -> services.jobs().recent().jobs().stream()
-                .anyMatch(job -> job.operator().equals("Backstop") && job.state() == JobState.DONE));
+        until(() -> latestJob().orElseThrow().operator().equals("Backstop"));
+        finish(latestJob().orElseThrow(), count);
     }
 
     private void consume(int count, boolean resend) throws JMException {
@@ -199,7 +220,7 @@ public final class BulkProbe {
         JMX.invoke(name, "stop", null, null);
     }
 
-    private double heap(int count) throws IOException {
+    private double heap(Work work) throws IOException {
         AtomicLong most = new AtomicLong();
         ScheduledExecutorService sampler = Executors.newSingleThreadScheduledExecutor();
         Future<?> sampling = sampler.scheduleWithFixedDelay(() -> {
@@ -210,8 +231,7 @@ public final class BulkProbe {
                     .mapToLong(pool -> pool.getCollectionUsage().getUsed()).sum(), Math::max);
         }, 0, 2, TimeUnit.SECONDS);
         try {
-            export(count);
-            finish(start(Action.MOVE, "OTHER", ""), count);
+            work.run();
         } finally {
             sampling.cancel(false);
             sampler.shutdown();

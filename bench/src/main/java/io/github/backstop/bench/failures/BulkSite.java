@@ -29,7 +29,7 @@ final class BulkSite implements AutoCloseable {
             DEFINE QLOCAL(BOQ) MAXDEPTH(100000)
             DEFINE QLOCAL(IN.TRASH) MAXDEPTH(100000)
             DEFINE QLOCAL(OTHER) MAXDEPTH(100000)
-            DEFINE QLOCAL(DLQ)
+            DEFINE QLOCAL(DLQ) MAXDEPTH(100000)
             ALTER QMGR DEADQ(DLQ)
             """).start();
     private final LatencyProxy proxy = new LatencyProxy(queueManager.port());
@@ -73,7 +73,7 @@ final class BulkSite implements AutoCloseable {
 
     private static void deadLetterHeader(MQMessage message) {
         StructureOutput out = StructureOutput.create(ByteOrder.BIG_ENDIAN, StandardCharsets.ISO_8859_1);
-        new DeadLetterHeader(CMQC.MQRC_Q_FULL, "OTHER", "QM1", CMQC.MQENC_NATIVE, 819, "MQSTR", CMQC.MQAT_QMGR, "QM1",
+        new DeadLetterHeader(CMQC.MQRC_Q_FULL, "BOQ", "QM1", CMQC.MQENC_NATIVE, 819, "MQSTR", CMQC.MQAT_QMGR, "QM1",
                 "20260101", "12000000").write(out);
         message.format = CMQC.MQFMT_DEAD_LETTER_HEADER;
         message.characterSet = 819;

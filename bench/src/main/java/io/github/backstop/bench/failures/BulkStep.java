@@ -16,5 +16,7 @@ enum BulkStep {
     /** Waits for that move, and checks that it accounts for every message. */
     AWAIT,
     /** Answers with the largest live heap during an export and a move, in MB. */
-    HEAP
+    HEAP,
+    /** The same for a redrive, a delete by the queue's name, its undo, and the purge of another such delete. */
+    HEAP_OF_LISTS
 }

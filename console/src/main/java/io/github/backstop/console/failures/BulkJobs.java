@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.console.failures;
 
-import io.github.backstop.console.deadletters.RedriveSelection;
 import io.github.backstop.console.deadletters.RedriveWish;
 import io.github.backstop.fleet.queues.MessageContent;
 import java.time.Duration;
@@ -24,7 +23,7 @@ public interface BulkJobs {
     JobStatus start(JobRequest request, Requester requester, Consumer<Preview> started);
 
     /** Starts a job that sends dead letters to the queues in their headers, as the port's user: one at a time. */
-    JobStatus redrive(String port, RedriveSelection letters, RedriveWish wish, Requester requester);
+    JobStatus redrive(String port, RedriveWish wish, Requester requester);
 
     /**
      * Deletes one message that a port lists, and returns the job once it is done. Throws if it is not.

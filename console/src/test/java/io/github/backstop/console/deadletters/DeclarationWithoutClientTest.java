@@ -26,8 +26,6 @@ class DeclarationWithoutClientTest {
 
             assertThat((Object[]) type.getMethod("browse", String.class, int.class).invoke(letters, "", 1))
                     .extracting("destination").containsExactly("ORDERS");
-            assertThat(type.getMethod("selectForRedrive", String.class, int.class).invoke(letters, "", 1))
-                    .hasFieldOrPropertyWithValue("queue", "DLQ");
             assertThat(type.getMethod("getRedrive").invoke(letters)).hasFieldOrPropertyWithValue("state", "RUNNING");
         }
     }

@@ -14,7 +14,6 @@ import com.ibm.mq.MQQueue;
 import com.ibm.mq.constants.CMQC;
 import io.github.backstop.console.api.model.RedriveStatus;
 import io.github.backstop.console.deadletters.DeadLetters;
-import io.github.backstop.console.deadletters.RedriveSelection;
 import io.github.backstop.console.deadletters.RedriveWish;
 import io.github.backstop.console.failures.service.FailureServices;
 import io.github.backstop.fleet.journal.HistoryQuery;
@@ -265,8 +264,7 @@ class SharedJobsTest extends FleetIncident {
         stoppedPort("ORDERS");
         sender.put("DLQ", 5, i -> Sender.dead(2053, "OTHER", "", 0, Sender.text("order " + i)));
         RedriveWish slowly = new RedriveWish("", "", 0, 0.001, false);
-        RedriveSelection letters = new DeadLetters(MBEANS).select("LP.ORDERS", slowly);
-        String earlier = end(jobs.cancel(jobs.redrive("LP.ORDERS", letters, slowly, OPERATOR).id(), OPERATOR)).id();
+        String earlier = end(jobs.cancel(jobs.redrive("LP.ORDERS", slowly, OPERATOR).id(), OPERATOR)).id();
         await().until(() -> redrive().state().equals("CANCELLED"));
         CompletableFuture<Void> locked = new CompletableFuture<>();
         inBackground(() -> journal.database().exclusively(connection -> {
@@ -276,8 +274,8 @@ class SharedJobsTest extends FleetIncident {
         Waits.join(locked);
 
         CompletableFuture<JobStatus> onTwo = inBackground(() -> resume ? second.jobs().resume(earlier, OPERATOR)
-                : second.jobs().redrive("LP.ORDERS", letters, slowly, OPERATOR));
-        CompletableFuture<JobStatus> onOne = inBackground(() -> jobs.redrive("LP.ORDERS", letters, slowly, OPERATOR));
+                : second.jobs().redrive("LP.ORDERS", slowly, OPERATOR));
+        CompletableFuture<JobStatus> onOne = inBackground(() -> jobs.redrive("LP.ORDERS", slowly, OPERATOR));
         await().until(() -> journal.database().transaction(connection ->
                 Sql.query(connection, "select 1 from pg_locks where not granted", row -> true)).size() >= 2);
         thawed.complete(null);
@@ -293,15 +291,14 @@ class SharedJobsTest extends FleetIncident {
         stoppedPort("ORDERS");
         sender.put("DLQ", 5, i -> Sender.dead(2053, "OTHER", "", 0, Sender.text("order " + i)));
         RedriveWish slowly = new RedriveWish("", "", 0, 0.001, false);
-        RedriveSelection letters = new DeadLetters(MBEANS).select("LP.ORDERS", slowly);
         POSTGRES.cut("one", true); // or it would take the job over
         freezeAfter = 1;
-        String frozen = second.jobs().redrive("LP.ORDERS", letters, slowly, OPERATOR).id();
+        String frozen = second.jobs().redrive("LP.ORDERS", slowly, OPERATOR).id();
         await().until(() -> !two.fleet.view().problem().isEmpty() && transfers.get() == 1);
         POSTGRES.sql("update backstop_job set renewed_at = renewed_at - interval '1 hour'");
 
         try (TestServer three = server("three", MBEANS)) {
-            three.failures.jobs().redrive("LP.ORDERS", letters, slowly, OPERATOR);
+            three.failures.jobs().redrive("LP.ORDERS", slowly, OPERATOR);
             POSTGRES.cut("two", false);
             thawed.complete(null);
 

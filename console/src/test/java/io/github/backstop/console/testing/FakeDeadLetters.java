@@ -4,7 +4,6 @@ package io.github.backstop.console.testing;
 import io.github.backstop.dlq.management.DeadLetterQueueMXBean;
 import io.github.backstop.dlq.management.OpenDeadLetter;
 import io.github.backstop.dlq.management.OpenRedrive;
-import io.github.backstop.dlq.management.OpenSelection;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -84,11 +83,6 @@ public final class FakeDeadLetters implements DeadLetterQueueMXBean {
             throw refusal;
         }
         return "1 of 1 messages were sent back";
-    }
-
-    @Override
-    public OpenSelection selectForRedrive(String filter, int most) {
-        return new OpenSelection("DLQ", 1, List.of("ID:4711"), List.of("ORDERS"), List.of("QM1"), List.of(0));
     }
 
     @Override

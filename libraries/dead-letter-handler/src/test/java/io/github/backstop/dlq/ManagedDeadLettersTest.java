@@ -61,7 +61,7 @@ class ManagedDeadLettersTest {
         site.dead(Dead.to("A"));
 
         List<Runnable> calls = List.of(() -> letters.redrive("", "", 0, 10, false, "alice"),
-                () -> letters.redrive("", "", 10, 0, false, "alice"), () -> letters.selectForRedrive("", 0),
+                () -> letters.redrive("", "", 10, 0, false, "alice"),
                 () -> letters.workOn("move", "DLQ", "B", "", 0, 0, "", "alice"),
                 () -> letters.workOn("export", "DLQ", "", " ", 0, 0, "", "alice"));
 

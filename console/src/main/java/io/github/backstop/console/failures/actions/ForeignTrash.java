@@ -7,9 +7,10 @@ import io.github.backstop.fleet.ports.PortRefusedException;
 import io.github.backstop.fleet.queues.PortRoute;
 import io.github.backstop.fleet.queues.QueueSession;
 import io.github.backstop.port.management.Described;
-import java.util.HashSet;
+import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
 
 /**
  * Keeps work on a queue by its name away from the messages that another journal's jobs have put on a trash queue. This
@@ -17,22 +18,11 @@ import java.util.Set;
  */
 record ForeignTrash(JobContext context) {
 
-    private record Mark(String messageId, int feedback) {
-    }
-
     void refuseIn(QueueRange range) {
         if (!TrashQueues.mayBeNamed(range.queue())) {
             return;
         }
-        List<Described> marked = marked(range);
-        if (marked.isEmpty()) {
-            return;
-        }
-        // Read after the queue, so that a job which is running has stored each mark that was found.
-        Set<Mark> own = ownMarks();
-        long foreign = marked.stream().map(message ->
-                new Mark(Trash.messageId(message.name()), message.descriptor().feedback()))
-                .filter(mark -> !own.contains(mark)).count();
+        long foreign = countIn(range);
         if (foreign > 0) {
             throw new PortRefusedException("This would reach " + Counted.messages(foreign) + " on the trash queue "
                     + range.queue() + " that no job of this console keeps there. Name one of its own messages by id, "
@@ -40,27 +30,37 @@ record ForeignTrash(JobContext context) {
         }
     }
 
-    private List<Described> marked(QueueRange range) {
+    private long countIn(QueueRange range) {
         context.ports().requirePort(range.port());
         PortRoute route = context.ports().route(range.port());
         if (route.wrapped()) {
-            return List.of();
+            return 0;
         }
         try (QueueSession session = context.ports().open(route, 0)) {
-            List<String> names = NamedMessages.namesIn(session, range);
-            return session.trash().descriptors(range.queue(), names).stream().filter(TrashMark::isOn).toList();
+            if (!range.messageId().isEmpty()) {
+                return countAmong(session.trash().descriptors(range.queue(),
+                        NamedMessages.withId(session, range.queue(), range.messageId())));
+            }
+            long foreign = 0;
+            int left = NamedMessages.count(session, range);
+            for (Iterator<List<Described>> pass = session.trash().pass(range.queue()).iterator();
+                    left > 0 && pass.hasNext();) {
+                List<Described> next = pass.next();
+                foreign += countAmong(next.subList(0, Math.min(left, next.size())));
+                left -= next.size();
+            }
+            return foreign;
         }
     }
 
-    private Set<Mark> ownMarks() {
-        Set<Mark> marks = new HashSet<>();
-        context.journal().database().transaction(connection -> {
-            for (String job : JobItems.jobsWithMarks(connection)) {
-                JobItems.marked(connection, job).forEach(item ->
-                        marks.add(new Mark(Trash.messageId(item.name()), TrashMark.of(job, item).feedback())));
+    /** Reads the journal after the queue, so that a job which is running has stored each mark that was found. */
+    private int countAmong(List<Described> messages) {
+        List<Described> foreign = new ArrayList<>(messages.stream().filter(TrashMark::isOn).toList());
+        return foreign.isEmpty() ? 0 : context.journal().database().transaction(connection -> {
+            for (Map.Entry<String, Integer> job : JobItems.jobsWithMarks(connection)) {
+                foreign.removeAll(JobItems.ofMarks(connection, job.getKey(), job.getValue(), foreign).keySet());
             }
-            return marks;
+            return foreign.size();
         });
-        return marks;
     }
 }

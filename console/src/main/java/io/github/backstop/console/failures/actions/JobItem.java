@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.console.failures.actions;
 
-import io.github.backstop.console.deadletters.RedriveSelection;
 import io.github.backstop.fleet.journal.MessageKey;
 import io.github.backstop.fleet.queues.Action;
+import io.github.backstop.port.management.DeadLetterScan;
 import io.github.backstop.port.management.Descriptor;
 import io.github.backstop.port.management.Transfer;
+import java.util.AbstractList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.IntStream;
 
 /**
  * One message of a job, with all that a server needs to act on it.
@@ -42,19 +42,18 @@ record JobItem(int number, String name, String messageId, String fingerprint, St
         return new JobItem(number, "", "", "", "", "", "", "", "", "", "", 0);
     }
 
-    static JobItem ofLetter(int number, String port, RedriveSelection letters) {
-        String name = letters.names().get(number);
-        String queue = letters.queues().get(number);
-        String manager = letters.managers().get(number);
+    static JobItem ofLetter(int number, String port, String source, DeadLetterScan letter, int seen) {
+        String name = letter.name();
+        String queue = letter.destination();
+        String manager = letter.destinationManager();
         String refusal = "";
         if (queue.isEmpty()) {
             refusal = "&DESTQ: the message names no queue";
         } else if (queue.contains("@")) { // in a target, it would start the name of the queue manager
             refusal = "queue " + queue + ": an MQ name cannot contain '@'";
         }
-        return new JobItem(number, name, name.split("-", 2)[0], "", port, port, "", letters.queue(), letters.queue(),
-                refusal.isEmpty() ? queue + (manager.isEmpty() ? "" : '@' + manager) : "", refusal,
-                letters.seenAfter(number + 1));
+        return new JobItem(number, name, name.split("-", 2)[0], "", port, port, "", source, source,
+                refusal.isEmpty() ? queue + (manager.isEmpty() ? "" : '@' + manager) : "", refusal, seen);
     }
 
     boolean isMissing() {
@@ -70,9 +69,19 @@ record JobItem(int number, String name, String messageId, String fingerprint, St
                 seen, Optional.of(found));
     }
 
-    /** Makes these items those of a new job. */
+    /** Returns a view in which these items are those of a new job. */
     static List<JobItem> numbered(List<JobItem> items) {
-        return IntStream.range(0, items.size()).mapToObj(number -> items.get(number).numbered(number)).toList();
+        return new AbstractList<>() {
+            @Override
+            public JobItem get(int number) {
+                return items.get(number).numbered(number);
+            }
+
+            @Override
+            public int size() {
+                return items.size();
+            }
+        };
     }
 
     private JobItem numbered(int place) {
@@ -103,7 +112,7 @@ record JobItem(int number, String name, String messageId, String fingerprint, St
     }
 
     /** Returns what a port's history says of a message that was resent to it. */
-    String resentText() {
+    static String resentText(String source, String target) {
         return "was sent again, from queue " + source + " to queue " + target;
     }
 

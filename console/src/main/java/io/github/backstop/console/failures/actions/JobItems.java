@@ -2,10 +2,13 @@
 package io.github.backstop.console.failures.actions;
 
 import io.github.backstop.fleet.journal.Sql;
+import io.github.backstop.port.management.Described;
 import io.github.backstop.port.management.Descriptor;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -42,9 +45,26 @@ final class JobItems {
         return Sql.query(connection, OF_JOB + "outcome = 'DONE' order by job, item limit " + most, JobItems::read, job);
     }
 
-    /** Returns the items whose messages have a {@link TrashMark} if they have reached the trash queue. */
-    static List<JobItem> marked(Connection connection, String job) throws SQLException {
-        return Sql.query(connection, OF_JOB + "descriptor <> '' order by job, item", JobItems::read, job);
+    /** Returns, for each message that has one of this job's marks, its item. The messages keep their order. */
+    static Map<Described, JobItem> ofMarks(Connection connection, String job, int total, List<Described> messages)
+            throws SQLException {
+        Map<Described, JobItem> found = new LinkedHashMap<>();
+        Map<Integer, JobItem> near = new HashMap<>();
+        for (Described message : messages) {
+            int number = TrashMark.itemNumber(job, message);
+            if (!TrashMark.isOn(message) || number >= total) {
+                continue;
+            } else if (!near.containsKey(number)) { // messages lie in about the order of their items
+                near.clear();
+                range(connection, job, number, number + messages.size()).forEach(item -> near.put(item.number(), item));
+            }
+            JobItem item = near.get(number);
+            if (item != null && item.descriptor().isPresent()
+                    && Trash.messageId(item.name()).equals(Trash.messageId(message.name()))) {
+                found.put(message, item);
+            }
+        }
+        return found;
     }
 
     /** Returns the items with this MsgId that were to go to a trash queue. */
@@ -60,12 +80,13 @@ final class JobItems {
                 row -> row.getString(1), messageId);
     }
 
-    static List<String> jobsWithMarks(Connection connection) throws SQLException {
-        return Sql.query(connection, "select distinct job from backstop_job_item where descriptor <> ''",
-                row -> row.getString(1));
+    /** Returns the number of items of each job that gives its messages marks. */
+    static List<Map.Entry<String, Integer>> jobsWithMarks(Connection connection) throws SQLException {
+        return Sql.query(connection, "select id, total from backstop_job where keep_seconds > 0",
+                row -> Map.entry(row.getString(1), row.getInt(2)));
     }
 
-    /** Returns the other items that a delete was to put on a trash queue, whatever it has recorded of them. */
+    /** Returns the items without a {@link TrashMark} that a delete was to put on a trash queue, done or not. */
     static List<JobItem> meantForTrash(Connection connection, String job) throws SQLException {
         return Sql.query(connection, OF_JOB + UNMARKED + "order by job, item", JobItems::read, job);
     }
@@ -110,11 +131,11 @@ final class JobItems {
                 items.stream().map(item -> new Object[] {descriptor(item), job, item.number()}).toList());
     }
 
-    private static String descriptor(JobItem item) {
+    static String descriptor(JobItem item) {
         return item.descriptor().map(had -> had.report() + " " + had.expiry() + " " + had.feedback()).orElse("");
     }
 
-    private static Optional<Descriptor> descriptor(String column) {
+    static Optional<Descriptor> descriptor(String column) {
         if (column.isEmpty()) {
             return Optional.empty();
         }

@@ -162,7 +162,7 @@ final class JobTransfers implements AutoCloseable {
         } else if (job.action() == Action.UNDO && item.target().equals(input)) {
             session(item).noteHandled(item.messageId(), "was brought back to the end of queue " + input, operator);
         } else if (job.isResend() && item.target().equals(input)) {
-            session(item).noteHandled(item.messageId(), item.resentText(), operator);
+            session(item).noteHandled(item.messageId(), JobItem.resentText(item.source(), input), operator);
         }
     }
 

@@ -70,15 +70,13 @@ public final class KeptMessages implements TrashContents {
     }
 
     private Optional<JobItem> itemOf(Described message, StoredJobs.Job job) {
-        String id = Trash.messageId(message.name());
         if (!TrashMark.isOn(message)) {
+            String id = Trash.messageId(message.name());
             return database.transaction(sql -> JobItems.unmarked(sql, job.id(), id)).stream().findFirst();
+        } else if (TrashMark.itemNumber(job.id(), message) >= job.definition().total()) {
+            return Optional.empty(); // saves a transaction for each other job
         }
-        int number = TrashMark.itemNumber(job.id(), message);
-        if (number >= job.definition().total()) {
-            return Optional.empty();
-        }
-        return database.transaction(sql -> JobItems.range(sql, job.id(), number, number + 1)).stream()
-                .filter(item -> Trash.messageId(item.name()).equals(id)).findFirst();
+        return database.transaction(sql -> JobItems.ofMarks(sql, job.id(), job.definition().total(), List.of(message)))
+                .values().stream().findFirst();
     }
 }

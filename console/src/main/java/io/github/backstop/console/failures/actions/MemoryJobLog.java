@@ -15,6 +15,9 @@ final class MemoryJobLog implements JobLog {
     MemoryJobLog(Journal journal, List<JobItem> items) {
         this.journal = journal;
         this.items = items;
+        if (items instanceof ItemFile file) {
+            file.share(); // the job outlasts its request
+        }
     }
 
     @Override
@@ -48,6 +51,9 @@ final class MemoryJobLog implements JobLog {
         checkpoint.audit().forEach(journal::audit);
         checkpoint.announced().forEach(journal.database()::logAnnouncement);
         if (checkpoint.position().state() != JobState.RUNNING) {
+            if (items instanceof ItemFile file) {
+                file.close();
+            }
             items = List.of(); // the job stays in the list of recent ones
         }
         return true;

@@ -18,6 +18,7 @@ import io.github.backstop.port.message.MessagePlace;
 import io.github.backstop.port.message.MessageVerb;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Function;
 
 /** Jobs on {@link NamedMessages}. The request waits for the job, and is refused unless that has done its work. */
 final class NamedJobs {
@@ -57,9 +58,9 @@ final class NamedJobs {
     }
 
     private JobStatus delete(NamedMessages found, List<String> owners, boolean permanently, Requester requester) {
-        List<JobItem> items = found.items(permanently ? "" : trashQueues.of(found.port(), found.queue().name()));
-        JobStatus end = run(define(Action.DELETE, items, owners, requester)
-                .keeping(permanently ? Duration.ZERO : TrashQueues.period()), items);
+        JobStatus end = run(found, permanently ? "" : trashQueues.of(found.port(), found.queue().name()),
+                items -> define(Action.DELETE, items, owners, requester)
+                        .keeping(permanently ? Duration.ZERO : TrashQueues.period()));
         if (end.state() != JobState.RUNNING && end.refused() > 0 && !permanently) {
             throw new NoTrashException(progress(end, "deleted") + ". " + end.note() + ".");
         } else if (!end.complete()) {
@@ -74,8 +75,7 @@ final class NamedJobs {
         }
         trashQueues.refuseAsTarget(target);
         NamedMessages found = NamedMessages.in(ports, range, "moved");
-        List<JobItem> items = found.items(target);
-        JobStatus end = run(define(Action.MOVE, items, ownersOf(range), requester), items);
+        JobStatus end = run(found, target, items -> define(Action.MOVE, items, ownersOf(range), requester));
         // The queue may have consumers, so only a message that was asked for by its id is missed.
         boolean tookTheRest = range.messageId().isEmpty() && end.state() == JobState.DONE
                 && end.done() + end.gone() == end.total();
@@ -90,12 +90,12 @@ final class NamedJobs {
         MessageVerb.RESEND.check(place);
         NamedMessages found = NamedMessages.ofPort(ports, port, place, messageId, "resent");
         origin.require(found, place, requester);
-        List<JobItem> items = found.items(found.port().input().name());
-        JobStatus end = run(define(Action.RESEND, items, List.of(port), requester), items);
+        String input = found.port().input().name();
+        JobStatus end = run(found, input, items -> define(Action.RESEND, items, List.of(port), requester));
         if (!end.complete()) {
             throw unfinished(end, found, "resent");
         }
-        return "message " + messageId + " " + items.get(0).resentText()
+        return "message " + messageId + " " + JobItem.resentText(found.queue().name(), input)
                 + (found.port().route().wrapped() ? ", as a copy with an id of its own" : "");
     }
 
@@ -104,9 +104,12 @@ final class NamedJobs {
     }
 
     /** It takes none of the places for jobs, because a message that stops a port cannot wait for a slow resend. */
-    private JobStatus run(JobDefinition job, List<JobItem> items) {
-        JobPosition start = JobPosition.start(0);
-        return local.startAndAwait(job, start, runner.store(job, start, items));
+    private JobStatus run(NamedMessages found, String target, Function<List<JobItem>, JobDefinition> definition) {
+        try (ItemFile items = found.items(context, target)) {
+            JobDefinition job = definition.apply(items);
+            JobPosition start = JobPosition.start(0);
+            return local.startAndAwait(job, start, runner.store(job, start, items));
+        }
     }
 
     private static String progress(JobStatus job, String done) {

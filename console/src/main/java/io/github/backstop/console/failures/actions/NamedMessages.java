@@ -14,15 +14,20 @@ import io.github.backstop.fleet.queues.QueueSession;
 import io.github.backstop.port.management.ContentFilter;
 import io.github.backstop.port.management.ScannedMessage;
 import io.github.backstop.port.message.MessagePlace;
-import java.util.AbstractList;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.NoSuchElementException;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/** Messages on one queue of one queue manager, found by the queue's name. It need not be in the index. */
-record NamedMessages(PortQueues port, QueueName queue, List<String> names) {
+/**
+ * Messages on one queue of one queue manager, found by the queue's name. It need not be in the index.
+ *
+ * @param names those that have a wanted id
+ * @param first if no id is wanted, how many of the queue's first messages are meant
+ */
+record NamedMessages(PortQueues port, QueueName queue, List<String> names, int first) {
 
     /**
      * Finds one message that a port lists.
@@ -42,7 +47,7 @@ record NamedMessages(PortQueues port, QueueName queue, List<String> names) {
                 queue = name.name();
                 if (listed) {
                     found.add(new NamedMessages(queues, name, route.wrapped() ? List.of(messageId)
-                            : withId(session, queue, messageId)));
+                            : withId(session, queue, messageId), 0));
                 }
             }
         }
@@ -57,9 +62,13 @@ record NamedMessages(PortQueues port, QueueName queue, List<String> names) {
             throw route.unsupported("Taking messages from a queue by its name");
         }
         try (QueueSession session = ports.open(route, 0)) {
-            NamedMessages found = new NamedMessages(session.describe(route),
-                    new QueueName(range.queue(), session.baseName(range.queue())), namesIn(session, range));
-            return range.messageId().isEmpty() ? found : only(List.of(found), range.queue(), range.messageId(), undone);
+            PortQueues port = session.describe(route);
+            QueueName queue = new QueueName(range.queue(), session.baseName(range.queue()));
+            if (range.messageId().isEmpty()) {
+                return new NamedMessages(port, queue, List.of(), count(session, range));
+            }
+            return only(List.of(new NamedMessages(port, queue, withId(session, range.queue(), range.messageId()), 0)),
+                    range.queue(), range.messageId(), undone);
         }
     }
 
@@ -91,20 +100,14 @@ record NamedMessages(PortQueues port, QueueName queue, List<String> names) {
                 + ". " + port.problem()));
     }
 
-    static List<String> namesIn(QueueSession session, QueueRange range) {
-        return range.messageId().isEmpty() ? first(session, range) : withId(session, range.queue(), range.messageId());
-    }
-
-    private static List<String> withId(QueueSession session, String queue, String id) {
+    static List<String> withId(QueueSession session, String queue, String id) {
         return session.names(queue, Trash.messageId(id)).stream()
                 .filter(name -> !id.contains("-") || name.equalsIgnoreCase(id)).toList();
     }
 
-    private static List<String> first(QueueSession session, QueueRange range) {
-        int most = Math.min(range.most() == 0 ? Integer.MAX_VALUE : range.most(), session.depth(range.queue()));
-        return Stream.generate(() -> session.scan(range.queue(), ContentFilter.NONE))
-                .takeWhile(batch -> !batch.isEmpty()).flatMap(List::stream).limit(most).map(ScannedMessage::name)
-                .toList();
+    /** Returns how many messages a range without an id has now. */
+    static int count(QueueSession session, QueueRange range) {
+        return Math.min(range.most() == 0 ? Integer.MAX_VALUE : range.most(), session.depth(range.queue()));
     }
 
     private static NamedMessages only(List<NamedMessages> found, String queue, String id, String undone) {
@@ -121,26 +124,22 @@ record NamedMessages(PortQueues port, QueueName queue, List<String> names) {
         return "it is not on queue " + queue + ", or another consumer has it locked";
     }
 
-    /**
-     * Returns a view, because an item takes several times the memory of its name.
-     *
-     * @param target as {@link JobItem#target}
-     */
-    List<JobItem> items(String target) {
+    /** @param target as {@link JobItem#target} */
+    ItemFile items(JobContext context, String target) {
         String key = FailureQueue.of(List.of(port)).stream().filter(failures -> failures.name().equals(queue.base()))
                 .map(FailureQueue::key).findFirst().orElse(FailureQueue.key(queue.base(), port.queueManagerId()));
-        return new AbstractList<>() {
-            @Override
-            public JobItem get(int number) {
-                String name = names.get(number);
-                return new JobItem(number, name, port.route().wrapped() ? name : Trash.messageId(name), "",
-                        port.port(), port.port(), key, queue.base(), queue.name(), target, "", 0);
-            }
+        return ItemFile.of(context.indexer(), first, items -> eachName(context.ports(), name ->
+                items.put(new JobItem(items.size(), name, port.route().wrapped() ? name : Trash.messageId(name), "",
+                        port.port(), port.port(), key, queue.base(), queue.name(), target, "", 0))));
+    }
 
-            @Override
-            public int size() {
-                return names.size();
+    private void eachName(PortDirectory ports, Consumer<String> each) {
+        names.forEach(each);
+        if (first > 0) {
+            try (QueueSession session = ports.open(port.route(), 0)) {
+                Stream.generate(() -> session.scan(queue.name(), ContentFilter.NONE)).takeWhile(some -> !some.isEmpty())
+                        .flatMap(List::stream).limit(first).map(ScannedMessage::name).forEach(each);
             }
-        };
+        }
     }
 }

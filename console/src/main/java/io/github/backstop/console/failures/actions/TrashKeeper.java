@@ -77,17 +77,18 @@ final class TrashKeeper {
         if (!job.isDue() || job.isBusy()) {
             return;
         }
-        List<JobItem> left = trash.toPurge(job);
-        Set<Integer> wanted = StoredFollowUps.restoredItems(context.journal().database(), job);
-        List<JobItem> due = left.stream().filter(item -> !job.isUndone() && !wanted.contains(item.number())).toList();
-        if (!due.isEmpty()) {
-            purge(job, due);
-            return;
-        }
-        if (left.isEmpty()) {
-            followUps.stopKeeping(job);
-        } else {
-            JobMessage.NOT_BROUGHT_BACK.log(job.id(), Counted.messages(left.size()), left.get(0).source(), job.id());
+        try (ItemFile items = trash.toPurge(job, context.indexer())) {
+            int left = items.size();
+            String queue = left == 0 ? "" : items.get(0).source();
+            StoredFollowUps.restoredItems(context.journal().database(), job).forEach(items::drop);
+            if (!items.isEmpty() && !job.isUndone()) {
+                purge(job, items);
+                return;
+            } else if (left == 0) {
+                followUps.stopKeeping(job);
+            } else {
+                JobMessage.NOT_BROUGHT_BACK.log(job.id(), Counted.messages(left), queue, job.id());
+            }
         }
         resting.add(job.id());
     }

@@ -66,6 +66,13 @@ final class TrashQueues {
         }
     }
 
+    static void read(String trash, Runnable reading) {
+        read(trash, () -> {
+            reading.run();
+            return null;
+        });
+    }
+
     /** Returns the trash queue for each step of one job. It asks once for each port and queue. */
     Function<JobStep, String> forJob() {
         Map<List<String>, String> known = new ConcurrentHashMap<>();

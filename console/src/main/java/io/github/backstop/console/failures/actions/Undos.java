@@ -28,7 +28,12 @@ final class Undos {
         requireUndoable(delete);
         local.requireRoom();
         local.requirePorts(delete.definition());
-        List<JobItem> items = JobItem.numbered(trash.toRestore(delete));
+        try (ItemFile found = trash.toRestore(delete, context.indexer())) {
+            return start(delete, JobItem.numbered(found), operator);
+        }
+    }
+
+    private JobStatus start(StoredJobs.Job delete, List<JobItem> items, String operator) {
         if (items.isEmpty()) {
             String undone = " It was already undone, by job " + delete.followUps().undoneBy() + ".";
             throw new PortRefusedException(("No message of job " + delete.id() + " is on the trash queue, so it cannot "

@@ -8,8 +8,8 @@ import java.util.Optional;
 import org.h2.mvstore.MVStore;
 import org.h2.mvstore.MVStoreException;
 
-/** The store under an index: a temporary file that only this user can read, or the heap if no file can be had. */
-record IndexFile(MVStore store, Optional<Path> path) implements AutoCloseable {
+/** The store under an index or a long list: a temporary file that only this user can read, or else the heap. */
+public record IndexFile(MVStore store, Optional<Path> path) implements AutoCloseable {
     private static final int CACHE_MB = 8;
     private static final int WRITE_BUFFER_BYTES = 4 << 20;
     private static final int MIN_FILL_PERCENT = 30;
@@ -32,11 +32,15 @@ record IndexFile(MVStore store, Optional<Path> path) implements AutoCloseable {
 
     static IndexFile inMemory(String why) {
         FailuresMessage.INDEX_IN_MEMORY.log(why);
+        return inMemory();
+    }
+
+    public static IndexFile inMemory() {
         return new IndexFile(new MVStore.Builder().open(), Optional.empty());
     }
 
     /** Moves changes from the heap to the file once there are enough. No cursor may be in use. */
-    void spill() {
+    public void spill() {
         if (path.isPresent() && store.getUnsavedMemory() > WRITE_BUFFER_BYTES) {
             store.compact(MIN_FILL_PERCENT, WRITE_BUFFER_BYTES / 4);
             store.commit();

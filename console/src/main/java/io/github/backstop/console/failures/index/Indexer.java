@@ -45,6 +45,7 @@ public final class Indexer implements AutoCloseable {
     private static final Duration UNATTENDED_INTERVAL = Duration.ofMinutes(5);
 
     private final PortDirectory ports;
+    private final Path directory;
     private final QueueDiscovery discovery;
     private final Looks looks = new Looks();
     private final ScheduledExecutorService thread;
@@ -61,11 +62,17 @@ public final class Indexer implements AutoCloseable {
 
     public Indexer(PortDirectory ports, Journal journal, Path directory, InstantSource clock, ThreadFactory threads) {
         this.ports = ports;
+        this.directory = directory;
         discovery = new QueueDiscovery(ports);
         context = new IndexContext(new MessageIndex(IndexFile.in(directory)), journal, clock);
         thread = Executors.newSingleThreadScheduledExecutor(threads);
         timer = thread.scheduleWithFixedDelay(FullHeap.retrying(this::tick), UNATTENDED_INTERVAL.toSeconds(),
                 UNATTENDED_INTERVAL.toSeconds(), TimeUnit.SECONDS);
+    }
+
+    /** Opens another temporary file beside the index's. */
+    public IndexFile newFile() {
+        return IndexFile.in(directory);
     }
 
     /** Returns the index, brought up to date if that is quick. */

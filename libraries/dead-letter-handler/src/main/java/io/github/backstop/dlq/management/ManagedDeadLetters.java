@@ -130,13 +130,6 @@ public final class ManagedDeadLetters implements DeadLetterQueueMXBean {
     }
 
     @Override
-    public OpenSelection selectForRedrive(String filter, int most) {
-        Limits.requireCount(most);
-        RedriveOrder order = RedriveOrder.of(filter, "", most, 0, true);
-        return on((manager, queue) -> LetterListing.select(manager, queue, order));
-    }
-
-    @Override
     public void noteRedriven(String queue, List<String> messageIds, String operator) {
         audit.note(operator, REDRIVEN_FROM + queue, messageIds);
     }

@@ -3,6 +3,7 @@ package io.github.backstop.fleet.queues;
 
 import io.github.backstop.fleet.ports.PortRefusedException;
 import io.github.backstop.port.management.ContentFilter;
+import io.github.backstop.port.management.DeadLetterScan;
 import io.github.backstop.port.management.Descriptor;
 import io.github.backstop.port.management.QueueAccessMXBean;
 import io.github.backstop.port.management.ScannedMessage;
@@ -86,6 +87,11 @@ final class MqSession implements QueueSession {
     @Override
     public List<ScannedMessage> scan(String queue, ContentFilter filter, int needed) {
         return access.scanAtMost(id, queue, filter, needed);
+    }
+
+    @Override
+    public List<DeadLetterScan> scanDeadLetters(String queue, String filter) {
+        return access.nextDeadLetters(id, queue, filter);
     }
 
     @Override

@@ -2,6 +2,7 @@
 package io.github.backstop.fleet.queues;
 
 import io.github.backstop.port.management.ContentFilter;
+import io.github.backstop.port.management.DeadLetterScan;
 import io.github.backstop.port.management.Descriptor;
 import io.github.backstop.port.management.ScannedMessage;
 import io.github.backstop.port.management.Transfer;
@@ -34,6 +35,9 @@ public interface QueueSession extends AutoCloseable {
     default List<ScannedMessage> scan(String queue, ContentFilter filter, int needed) {
         return scan(queue, filter);
     }
+
+    /** As {@link #scan}, with the filter of a redrive. Throws behind a wrapped adapter. */
+    List<DeadLetterScan> scanDeadLetters(String queue, String filter);
 
     /** Returns the names of the messages with this id. */
     List<String> names(String queue, String messageId);

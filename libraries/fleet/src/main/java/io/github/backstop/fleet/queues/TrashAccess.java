@@ -7,9 +7,8 @@ import io.github.backstop.port.management.Descriptor;
 import io.github.backstop.port.management.QueueAccessMXBean;
 import io.github.backstop.port.management.Transfer;
 import io.github.backstop.port.management.TransferResult;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
+import java.util.stream.Stream;
 
 /** What a session on IBM MQ can do with a trash queue. The adapter's MXBean documents each call. */
 public final class TrashAccess {
@@ -34,28 +33,20 @@ public final class TrashAccess {
         return access.trashRoom(session, queue);
     }
 
-    /** Many MsgIds are found in one pass over the queue, and come in its order. */
     public List<Described> descriptors(String queue, List<String> names) {
-        boolean manyIds = names.size() > FEW_IDS && names.stream().allMatch(name -> name.equals(messageId(name)));
-        if (manyIds && (long) names.size() * PASSED_FOR_EACH_ID > access.depth(session, queue)) {
-            return withIds(queue, Set.copyOf(names));
-        }
         return Sql.partition(names, NAMES_PER_CALL).stream()
                 .flatMap(some -> access.descriptors(session, queue, some).stream()).toList();
     }
 
-    private List<Described> withIds(String queue, Set<String> ids) {
-        List<Described> found = new ArrayList<>();
-        access.seek(session, queue, "");
-        for (List<Described> next = access.nextDescriptors(session, queue); !next.isEmpty();
-                next = access.nextDescriptors(session, queue)) {
-            next.stream().filter(message -> ids.contains(messageId(message.name()))).forEach(found::add);
-        }
-        return found;
+    /** Returns whether a {@link #pass} costs less than asking for so many MsgIds. */
+    public boolean isWorthAPass(String queue, int ids) {
+        return ids > FEW_IDS && (long) ids * PASSED_FOR_EACH_ID > access.depth(session, queue);
     }
 
-    private static String messageId(String name) {
-        return name.split("-", 2)[0];
+    /** Describes the whole queue, a few messages at a time. Nothing else may move its cursor meanwhile. */
+    public Stream<List<Described>> pass(String queue) {
+        access.seek(session, queue, "");
+        return Stream.generate(() -> access.nextDescriptors(session, queue)).takeWhile(some -> !some.isEmpty());
     }
 
     public TransferResult editAndKeep(Transfer transfer, byte[] body, String trash, Descriptor descriptor) {

@@ -3,6 +3,7 @@ package io.github.backstop.fleet.queues;
 
 import io.github.backstop.fleet.ports.PortRefusedException;
 import io.github.backstop.port.management.ContentFilter;
+import io.github.backstop.port.management.DeadLetterScan;
 import io.github.backstop.port.management.Descriptor;
 import io.github.backstop.port.management.ListenerPortMXBean;
 import io.github.backstop.port.management.ScannedMessage;
@@ -103,6 +104,11 @@ final class WrappedSession implements QueueSession {
     @Override
     public Optional<String> export(String queue, String name, String format, OutputStream out) {
         throw route.unsupported("Export");
+    }
+
+    @Override
+    public List<DeadLetterScan> scanDeadLetters(String queue, String filter) {
+        throw route.unsupported("A redrive");
     }
 
     @Override

@@ -91,6 +91,9 @@ public interface QueueAccessMXBean {
     /** Describes the next few messages; none at the end of the queue. */
     List<Described> nextDescriptors(String session, String queue);
 
+    /** The same for a redrive. The filter has the patterns of a rules table; a blank one matches all dead letters. */
+    List<DeadLetterScan> nextDeadLetters(String session, String queue, String filter);
+
     /** As {@link #edit}, and in the same unit of work puts the original on the trash queue, with these fields. */
     TransferResult editAndKeep(String session, Transfer transfer, byte[] body, String trash, Descriptor descriptor);
 
