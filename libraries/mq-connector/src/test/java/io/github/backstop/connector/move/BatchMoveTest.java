@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.ibm.mq.MQException;
+import com.ibm.mq.MQGetMessageOptions;
 import com.ibm.mq.MQMessage;
 import com.ibm.mq.constants.CMQC;
 import io.github.backstop.qmgr.record.Verb;
@@ -109,6 +110,23 @@ class BatchMoveTest {
         backlog.other().accessQueue("FROM", CMQC.MQOO_INPUT_SHARED);
         moveAll("FROM");
         assertThat(units).hasSize(10);
+    }
+
+    @Test
+    void aMessageThatHasBeenBackedOutGoesAlone() throws Exception {
+        backlog.fill(20);
+        MQMessage failed = new MQMessage();
+        failed.messageId = backlog.on("FROM").get(10).descriptor().messageId();
+        MQGetMessageOptions options = new MQGetMessageOptions();
+        options.options = CMQC.MQGMO_SYNCPOINT;
+        var consumer = backlog.other().accessQueue("FROM", CMQC.MQOO_INPUT_SHARED);
+        consumer.get(failed, options);
+        backlog.other().backout();
+        consumer.close();
+
+        moveAll("FROM");
+
+        assertThat(units).containsExactly(1, 9, 1, 9);
     }
 
     @Test
