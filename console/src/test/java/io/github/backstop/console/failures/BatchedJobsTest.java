@@ -58,7 +58,7 @@ class BatchedJobsTest extends Incident {
         List<Transfer> transfers = moves(access, session, "OTHER", "BOQ");
         queueManager.recorder().start();
 
-        assertThat(access.transferAll(session, transfers, List.of())).hasSize(20);
+        assertThat(access.transferAll(session, transfers, List.of(), true)).hasSize(20);
 
         assertThat(queueManager.recorder().calls()).filteredOn(call -> call.verb().name().equals("MQCMIT"))
                 .hasSize(commits);
@@ -75,7 +75,7 @@ class BatchedJobsTest extends Incident {
                 .isEqualTo(20);
 
         assertThat(queueManager.recorder().calls()).filteredOn(call -> call.verb().name().equals("MQCMIT"))
-                .hasSize(commits + 2); // each of two disconnects commits too
+                .hasSize(commits + 3); // each of three disconnects commits too
     }
 
     @Test
@@ -87,10 +87,10 @@ class BatchedJobsTest extends Incident {
         List<Transfer> transfers = moves(access, session, "BOQ", "OTHER");
         sender.take("BOQ");
 
-        assertThat(access.transferAll(session, transfers, List.of())).extracting(TransferResult::status).hasSize(9)
-                .startsWith(Status.GONE, Status.DONE).endsWith(Status.DONE, Status.REFUSED);
+        assertThat(access.transferAll(session, transfers, List.of(), true)).extracting(TransferResult::status)
+                .hasSize(9).startsWith(Status.GONE, Status.DONE).endsWith(Status.DONE, Status.REFUSED);
         queueManager.mqsc("ALTER QLOCAL(OTHER) MAXDEPTH(100)");
-        assertThat(access.transferAll(session, transfers.subList(1, 12), List.of())).hasSize(11)
+        assertThat(access.transferAll(session, transfers.subList(1, 12), List.of(), true)).hasSize(11)
                 .extracting(TransferResult::status).containsOnly(Status.DONE);
 
         assertThat(bodies("OTHER")).isEqualTo(IntStream.range(1, 12).mapToObj(i -> "order " + i).toList());
@@ -107,12 +107,13 @@ class BatchedJobsTest extends Incident {
         for (Transfer wrong : List.of(Transfer.of(Transfer.Action.MOVE, "DLQ", good.get(1).name(), "OTHER", false, ""),
                 Transfer.of(Transfer.Action.MOVE, "BOQ", good.get(1).name(), "", false, ""))) {
             assertThatIllegalArgumentException()
-                    .isThrownBy(() -> access.transferAll(session, List.of(good.get(0), wrong), List.of()));
+                    .isThrownBy(() -> access.transferAll(session, List.of(good.get(0), wrong), List.of(), true));
         }
-        assertThatIllegalArgumentException().isThrownBy(() -> access.transferAll(session, good, List.of(fields)));
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> access.transferAll(session, good, List.of(fields), true));
         assertThat(depth("BOQ")).isEqualTo(2);
 
-        assertThat(access.transferAll(session, good, List.of(fields, fields))).hasSize(2);
+        assertThat(access.transferAll(session, good, List.of(fields, fields), true)).hasSize(2);
     }
 
     @Test

@@ -37,7 +37,7 @@ class KnownPortsTest {
             IntStream.range(0, 2).forEach(more -> later.fleet.known().refresh());
 
             assertThat(later.fleet.known().all().get("orders").queues())
-                    .isEqualTo(new KnownPort.Queues("QM1_1", "Q.orders", ""));
+                    .isEqualTo(new KnownPort.Queues("QM1_1", "Q.orders", "", ""));
         }
     }
 

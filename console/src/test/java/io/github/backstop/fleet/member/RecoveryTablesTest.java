@@ -62,7 +62,7 @@ class RecoveryTablesTest {
             assertThat(failures(later)).extracting(Failure::deliveryCount, Failure::queue, Failure::subscriptionQueue)
                     .containsExactly(tuple(2, "news", queue), tuple(1, "news", queue));
             assertThat(subscribersQueues(later))
-                    .isEqualTo(new KnownPort.Queues("QM1_2027-01-01_00.18.38", queue, "BOQ"));
+                    .isEqualTo(new KnownPort.Queues("QM1_2027-01-01_00.18.38", queue, "", "BOQ"));
         }
     }
 
@@ -107,7 +107,7 @@ class RecoveryTablesTest {
                 assertThat(failures(other)).extracting(Failure::queue, Failure::subscriptionQueue)
                         .containsExactly(tuple("news", queue));
                 assertThat(subscribersQueues(other))
-                        .isEqualTo(new KnownPort.Queues("QM1_2027-01-01_00.19.51", queue, "BOQ"));
+                        .isEqualTo(new KnownPort.Queues("QM1_2027-01-01_00.19.51", queue, "", "BOQ"));
 
                 List<FleetPort> ports = await().until(() -> other.fleet.view().ports(), read -> !read.isEmpty());
                 assertThat(ports).extracting(port -> port.worst().condition().status())

@@ -88,9 +88,9 @@ class KilledMoveTest {
         }
     }
 
-    /** A run moves its first message alone, and then 49 and 50 together. */
+    /** Among its first 50, a run moves those alone that the last kill has backed out. Then it moves 50 together. */
     private void killInABatch(QueueManagerProcess queueManager, boolean both) throws Exception {
-        int committed = random.nextBoolean() ? 1 : 50;
+        int committed = random.nextBoolean() ? 50 : 100;
         int inFlight = 2 + random.nextInt(46);
         int before = depth(queueManager.port());
         try (Trap trap = new Trap(queueManager.port(), committed + inFlight)) {

@@ -23,10 +23,11 @@ final class TransferBatch {
     private final List<Transfer> transfers;
     private final List<MessageName> names;
     private final List<Descriptor> descriptors;
+    private final boolean mayShare;
     private final List<TransferResult> results = new ArrayList<>();
 
     /** @param descriptors none, or one for each move */
-    TransferBatch(List<Transfer> transfers, List<MessageName> names, List<Descriptor> descriptors) {
+    TransferBatch(List<Transfer> transfers, List<MessageName> names, List<Descriptor> descriptors, boolean mayShare) {
         if (transfers.stream().map(Transfer::queue).distinct().count() != 1) {
             throw new IllegalArgumentException("Give at least one message, and only messages of one queue.");
         }
@@ -38,6 +39,7 @@ final class TransferBatch {
         this.transfers = transfers;
         this.names = names;
         this.descriptors = descriptors;
+        this.mayShare = mayShare;
     }
 
     List<TransferResult> perform(QueueSession session) throws MQException {
@@ -81,7 +83,7 @@ final class TransferBatch {
                 results.add(new TransferResult(Status.CANCELLED, ""));
                 return;
             }
-            for (MoveResult result : queue.moveFirst(moves, PortInputs::ofThisServer)) {
+            for (MoveResult result : queue.moveFirst(mayShare ? moves : moves.subList(0, 1), PortInputs::ofThisServer)) {
                 moves.remove(0);
                 Transfer transfer = transfers.get(results.size());
                 add(Transfers.result(result, transfer.action().name().toLowerCase(Locale.ROOT), transfer), session);

@@ -124,7 +124,7 @@ class ArtemisWithoutIdTest extends ArtemisSite {
         try (QueueSession session = console("ORDERS")) {
             for (ScannedMessage row : scan("ORDERS", ContentFilter.NONE).subList(1, 4)) {
                 Transfer transfer = Transfer.of(action, BACKOUT, row.name(), "ORDERS", false, "olga");
-                assertThat(session.transferAll(List.of(transfer), List.of()).get(0))
+                assertThat(session.transferAll(List.of(transfer), List.of(), false).get(0))
                         .isEqualTo(new TransferResult(TransferResult.Status.DONE, ""));
             }
         }

@@ -132,7 +132,7 @@ abstract class CorpusContract extends Site<Broker> {
         try (QueueSession session = console(ORDERS)) {
             for (ScannedMessage row : scan(ORDERS, ContentFilter.NONE)) {
                 Transfer transfer = Transfer.of(action, BACKOUT, row.name(), ORDERS, false, "olga");
-                assertThat(session.transferAll(List.of(transfer), List.of()).get(0))
+                assertThat(session.transferAll(List.of(transfer), List.of(), false).get(0))
                         .isEqualTo(new TransferResult(TransferResult.Status.DONE, ""));
             }
         }

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 
 /** The calls with which one run of a job moves its messages. Only the job's thread makes them; any may close it. */
 final class JobTransfers implements AutoCloseable {
@@ -28,6 +29,7 @@ final class JobTransfers implements AutoCloseable {
     private final Map<List<String>, PortRoute> routes = new HashMap<>();
     /** By queue manager and trash queue: how many more messages it is known to take. */
     private final Map<List<String>, Integer> room = new HashMap<>();
+    private final Map<List<String>, String> baseNames = new HashMap<>();
     private final Map<String, Boolean> isFailureQueue = new HashMap<>();
 
     JobTransfers(JobDefinition job, String operator, JobContext context) {
@@ -78,7 +80,7 @@ final class JobTransfers implements AutoCloseable {
      */
     List<JobItem> together(List<JobItem> items, Predicate<JobItem> mayFollow) {
         JobItem first = items.get(0);
-        if (items.size() == 1 || route(first).wrapped() || mayWaitForAPort(first)) {
+        if (items.size() == 1 || route(first).wrapped()) {
             return List.of(first);
         }
         int count = 1;
@@ -91,7 +93,9 @@ final class JobTransfers implements AutoCloseable {
 
     /** The adapter knows only its own server's ports, and nobody knows the stopped ones of another journal. */
     private boolean mayWaitForAPort(JobItem item) {
-        if (ports.isKnownInput(item.source()) || ports.isKnownInput(item.queue())) {
+        UnaryOperator<String> baseName = name ->
+                baseNames.computeIfAbsent(List.of(item.queueKey(), name), any -> session(item).baseName(name));
+        if (ports.mayBeInput(item.queue(), baseName)) {
             return true;
         } else if (job.action() == Action.REDRIVE || TrashQueues.mayBeNamed(item.source())) {
             return false;
@@ -130,7 +134,8 @@ final class JobTransfers implements AutoCloseable {
             descriptors = items.stream().flatMap(item -> item.descriptor().stream()).toList();
         }
         return session(first).transferAll(
-                items.stream().map(item -> item.transfer(job.action(), job.dryRun(), operator)).toList(), descriptors);
+                items.stream().map(item -> item.transfer(job.action(), job.dryRun(), operator)).toList(), descriptors,
+                items.size() > 1 && !mayWaitForAPort(first));
     }
 
     /** Returns whether a call for this job may go through the journal's database to another server. */

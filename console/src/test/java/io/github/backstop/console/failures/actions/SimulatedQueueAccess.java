@@ -103,14 +103,18 @@ final class SimulatedQueueAccess {
         sessions.get(Integer.parseInt(session)).closed.complete(null);
     }
 
-    /** As the adapter does, it moves the first message alone, and then the others together unless there is a rate. */
-    public List<TransferResult> transferAll(String id, List<Transfer> transfers, List<Descriptor> descriptors) {
+    /** As the adapter does, it moves the first message alone, and then the others together if it may. */
+    public List<TransferResult> transferAll(String id, List<Transfer> transfers, List<Descriptor> descriptors,
+            boolean mayShare) {
+        ledger.require(!mayShare || !transfers.get(0).queue().equals(SimulatedQueueManager.INPUT),
+                "messages that wait for a port may share a unit of work");
         JobLedger.Call call = ledger.call(transfers.get(0).operator(), process, id);
         Session session = call(id);
         List<TransferResult> results = new ArrayList<>();
         for (Transfer transfer : transfers) {
             boolean full = !transfer.target().isEmpty() && queues.room(transfer.target()) == 0;
-            if (!session.unitOfWork.isEmpty() && (results.size() == 1 || session.pauseMillis > 0 || full)) {
+            boolean alone = results.size() == 1 || session.pauseMillis > 0 || !mayShare;
+            if (!session.unitOfWork.isEmpty() && (alone || full)) {
                 commit(session, call);
             }
             if (session.unitOfWork.isEmpty() && !awaitTurn(session)) {

@@ -51,6 +51,7 @@ record Migrations(List<String> versions) {
             new Column("backstop_port", "facts", "varchar not null default ''"),
             new Column("backstop_port", "moved_by_operators", "bigint not null default 0"),
             new Column("backstop_port_queues", "polled_at", "timestamp with time zone"),
+            new Column("backstop_known_port", "input_base", "varchar not null default ''"),
             new Column("backstop_command", "label", "varchar"),
             new Column("backstop_command", "reason", "varchar"),
             new Column("backstop_job", "seen", "integer not null default 0"),

@@ -30,6 +30,7 @@ import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.management.MBeanServer;
@@ -122,9 +123,8 @@ public final class Fleet implements OtherPorts, AutoCloseable {
     }
 
     @Override
-    public Set<String> inputQueues() {
-        return known.all().values().stream().flatMap(port -> Stream.of(port.destination(), port.queues().input()))
-                .filter(queue -> !queue.isEmpty()).collect(Collectors.toSet());
+    public boolean mayRead(String queue, UnaryOperator<String> baseName) {
+        return !known.areCurrent() || known.all().values().stream().anyMatch(port -> port.reads(queue, baseName));
     }
 
     @Override

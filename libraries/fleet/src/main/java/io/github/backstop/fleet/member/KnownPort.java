@@ -6,6 +6,7 @@ import io.github.backstop.fleet.ports.QueueSignal;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /**
  * A port that should run, because a server has run it or was asked to, and nobody has retired it.
@@ -17,14 +18,19 @@ import java.util.Optional;
 public record KnownPort(String name, String application, String destination, Queues queues, int servers,
         Optional<Instant> lastRan, List<Refusal> refusals) {
 
-    /** Where its messages are. A name is empty if it is not known. */
-    public record Queues(String queueManagerId, String input, String backout) {
-        static final Queues UNKNOWN = new Queues("", "", "");
+    /**
+     * Where its messages are. A name is empty if it is not known.
+     *
+     * @param inputBase the queue for which {@code input} stands, if that is an alias, and else the same
+     */
+    public record Queues(String queueManagerId, String input, String inputBase, String backout) {
+        static final Queues UNKNOWN = new Queues("", "", "", "");
 
         static Queues of(PortSignals port) {
             // One queue manager's depths would understate a group's.
             return port.input().filter(any -> port.members().size() < 2).map(input -> new Queues(input.queueManagerId(),
-                    input.queue(), port.backout().map(QueueSignal::baseQueue).orElse(""))).orElse(UNKNOWN);
+                    input.queue(), input.baseQueue(), port.backout().map(QueueSignal::baseQueue).orElse("")))
+                    .orElse(UNKNOWN);
         }
 
         boolean isOnQueueManagerOf(Queues other) {
@@ -34,6 +40,12 @@ public record KnownPort(String name, String application, String destination, Que
 
     /** Why a server's adapter did not accept the port's bean. */
     public record Refusal(String server, String reason) {
+    }
+
+    /** @param baseName resolves an alias, for a port that has not recorded where its own leads */
+    boolean reads(String queue, UnaryOperator<String> baseName) {
+        String name = queues.input().isEmpty() ? destination : queues.input();
+        return queue.equals(queues.inputBase().isEmpty() ? baseName.apply(name) : queues.inputBase());
     }
 
     /** Returns the first refusal as a sentence, or an empty string. */

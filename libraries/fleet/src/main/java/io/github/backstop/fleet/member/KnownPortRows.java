@@ -35,13 +35,13 @@ final class KnownPortRows {
 
     static void save(Connection connection, String server, Row row) throws SQLException {
         Object[] values = {row.application(), row.destination(), row.queues().queueManagerId(), row.queues().input(),
-            row.queues().backout(), row.refusal(), row.port(), server};
+            row.queues().inputBase(), row.queues().backout(), row.refusal(), row.port(), server};
         if (Sql.update(connection, "update backstop_known_port set application = ?, destination = ?, "
-                + "queue_manager_id = ?, input_queue = ?, backout_queue = ?, refusal = ? where port = ? and server = ?",
-                values) == 0) {
+                + "queue_manager_id = ?, input_queue = ?, input_base = ?, backout_queue = ?, refusal = ? "
+                + "where port = ? and server = ?", values) == 0) {
             Sql.update(connection, "insert into backstop_known_port (application, destination, queue_manager_id, "
-                    + "input_queue, backout_queue, refusal, port, server) values (" + Sql.placeholders(8) + ")",
-                    values);
+                    + "input_queue, input_base, backout_queue, refusal, port, server) values ("
+                    + Sql.placeholders(9) + ")", values);
         }
     }
 
@@ -83,6 +83,6 @@ final class KnownPortRows {
 
     private static KnownPort.Queues queues(ResultSet row) throws SQLException {
         return new KnownPort.Queues(row.getString("queue_manager_id"), row.getString("input_queue"),
-                row.getString("backout_queue"));
+                row.getString("input_base"), row.getString("backout_queue"));
     }
 }

@@ -4,7 +4,7 @@ package io.github.backstop.fleet.ports;
 import io.github.backstop.port.status.SubscriptionQueues;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.function.UnaryOperator;
 
 /** The ports that this server does not run. By default there are none. */
 public interface OtherPorts {
@@ -32,9 +32,14 @@ public interface OtherPorts {
         return Map.of();
     }
 
-    /** Returns the queues of all ports that should run, on any server. */
-    default Set<String> inputQueues() {
-        return Set.of();
+    /**
+     * Returns false if no port that should run, on any server, reads this local queue. While the ports cannot be read
+     * from the journal, any may.
+     *
+     * @param baseName resolves an alias
+     */
+    default boolean mayRead(String queue, UnaryOperator<String> baseName) {
+        return false;
     }
 
     /** Returns why a list of all servers' failed messages may be incomplete. */

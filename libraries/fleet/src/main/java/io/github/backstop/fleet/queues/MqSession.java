@@ -135,8 +135,8 @@ final class MqSession implements QueueSession {
     }
 
     @Override
-    public List<TransferResult> transferAll(List<Transfer> transfers, List<Descriptor> descriptors) {
-        return access.transferAll(id, transfers, descriptors);
+    public List<TransferResult> transferAll(List<Transfer> transfers, List<Descriptor> descriptors, boolean mayShare) {
+        return access.transferAll(id, transfers, descriptors, mayShare);
     }
 
     @Override

@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NoSuchElementException;
+import java.util.function.UnaryOperator;
 import javax.management.InstanceNotFoundException;
 import javax.management.MBeanServer;
 import javax.management.RuntimeErrorException;
@@ -55,9 +56,9 @@ public final class PortDirectory {
         }
     }
 
-    /** Returns whether a port of the fleet is known to read a queue of this name, though it may not be running. */
-    public boolean isKnownInput(String queue) {
-        return others.inputQueues().contains(queue);
+    /** See {@link OtherPorts#mayRead}. */
+    public boolean mayBeInput(String queue, UnaryOperator<String> baseName) {
+        return others.mayRead(queue, baseName);
     }
 
     public List<String> names() {

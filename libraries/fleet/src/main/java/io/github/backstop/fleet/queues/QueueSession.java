@@ -59,8 +59,9 @@ public interface QueueSession extends AutoCloseable {
      * exception, any of them may have been made.
      *
      * @param descriptors none, or for each move what it gives the message. A wrapped adapter takes none.
+     * @param mayShare    false if a port that the adapter does not know may read the queue
      */
-    List<TransferResult> transferAll(List<Transfer> transfers, List<Descriptor> descriptors);
+    List<TransferResult> transferAll(List<Transfer> transfers, List<Descriptor> descriptors, boolean mayShare);
 
     TransferResult edit(Transfer transfer, byte[] body);
 

@@ -118,7 +118,7 @@ final class WrappedSession implements QueueSession {
 
     /** Takes only the first, because each is a call of the port that can fail by itself. */
     @Override
-    public List<TransferResult> transferAll(List<Transfer> transfers, List<Descriptor> descriptors) {
+    public List<TransferResult> transferAll(List<Transfer> transfers, List<Descriptor> descriptors, boolean mayShare) {
         if (!descriptors.isEmpty()) {
             throw route.unsupported("The trash queue");
         }

@@ -9,6 +9,7 @@ create table if not exists backstop_known_port (
     destination      varchar not null,
     queue_manager_id varchar not null,
     input_queue      varchar not null,
+    input_base       varchar not null default '',
     backout_queue    varchar not null,
     refusal          varchar not null,
     -- null if it has never run there

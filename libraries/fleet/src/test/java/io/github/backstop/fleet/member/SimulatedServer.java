@@ -21,7 +21,7 @@ import javax.management.MBeanServerFactory;
 public final class SimulatedServer {
     public static final Duration QUIET = Duration.ofSeconds(45);
     private static final KnownPort KNOWN = new KnownPort(SimulatedPort.NAME, "", "ORDERS",
-            new KnownPort.Queues("QM1", "ORDERS", ""), 1, Optional.empty(), List.of());
+            new KnownPort.Queues("QM1", "ORDERS", "ORDERS", ""), 1, Optional.empty(), List.of());
 
     public final MBeanServer jmx = MBeanServerFactory.newMBeanServer();
     public final Ports ports = new Ports(jmx);

@@ -73,8 +73,10 @@ public interface QueueAccessMXBean {
      * transfers may have been made. A session answers DONE again for the last 100 that it has made by exact names.
      *
      * @param descriptors none, or for each move the fields that it gives the message
+     * @param mayShare    false if a port of another server may read the queue, so that each message must go alone
      */
-    List<TransferResult> transferAll(String session, List<Transfer> transfers, List<Descriptor> descriptors);
+    List<TransferResult> transferAll(String session, List<Transfer> transfers, List<Descriptor> descriptors,
+            boolean mayShare);
 
     /** Resends a message with another body. Requires the system property {@code backstop.messages.edit=true}. */
     TransferResult edit(String session, Transfer transfer, byte[] body);

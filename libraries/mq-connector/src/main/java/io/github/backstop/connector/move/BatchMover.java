@@ -71,8 +71,10 @@ final class BatchMover implements AutoCloseable {
 
     /** Returns the first moves, as far as they may share a unit of work. */
     private List<Move> batch(List<Move> moves, Supplier<? extends Collection<String>> portInputs) throws MQException {
-        if ((long) moves.get(0).message().length() + moves.get(1).message().length() > SharedUnitOfWork.MOST_BYTES) {
-            return List.of();
+        Move first = moves.get(0);
+        if (isRaised(first) || (long) first.message().length() + moves.get(1).message().length()
+                > SharedUnitOfWork.MOST_BYTES) {
+            return List.of(); // without the questions
         }
         if (backoutsMatter(portInputs)) {
             alone = SharedUnitOfWork.MOST_MESSAGES; // asks again afterwards, since a consumer may leave
@@ -84,12 +86,18 @@ final class BatchMover implements AutoCloseable {
         long bytes = 0;
         for (Move move : moves.subList(0, Math.min(moves.size(), SharedUnitOfWork.MOST_MESSAGES))) {
             bytes += move.message().length();
-            if (bytes > SharedUnitOfWork.MOST_BYTES || (move.target().isPresent() && !fits(move, targets, puts))) {
+            if (isRaised(move) || bytes > SharedUnitOfWork.MOST_BYTES
+                    || (move.target().isPresent() && !fits(move, targets, puts))) {
                 break;
             }
             batch.add(move);
         }
         return List.copyOf(batch);
+    }
+
+    /** Something may be counting this message's failures, and the backouts of batches must not add up. */
+    private static boolean isRaised(Move move) {
+        return move.message().start().backoutCount > 0;
     }
 
     /** Returns whether the move's target should take it too. One that cannot be asked gets the benefit of the doubt. */
