@@ -61,7 +61,11 @@ final class Faults implements AutoCloseable {
     }
 
     SimulatedConsole anyServer() {
-        return servers.get(random.nextInt(servers.size()));
+        return server(random.nextInt(servers.size()));
+    }
+
+    SimulatedConsole server(int number) {
+        return servers.get(number);
     }
 
     boolean isQueueManagerDown() {

@@ -46,7 +46,7 @@ final class JobLedger {
         boolean rolledBack;
         /** A cancel that overlaps a resume may have come first. */
         int resumes;
-        boolean resuming;
+        int resuming;
         int moved;
         /** By a call that outlasted the lease, and so cannot be in any count. */
         int movedLate;

@@ -6,6 +6,7 @@ import static io.github.backstop.console.failures.actions.SimulatedQueueManager.
 import static io.github.backstop.console.failures.actions.SimulatedQueueManager.OTHER;
 import static io.github.backstop.console.failures.actions.SimulatedQueueManager.TRASH;
 
+import io.github.backstop.console.deadletters.RedriveWish;
 import io.github.backstop.console.failures.BulkJobs;
 import io.github.backstop.console.failures.JobRequest;
 import io.github.backstop.console.failures.JobState;
@@ -55,6 +56,8 @@ final class JobSimulation {
     private final Faults faults;
     private final JobLedger ledger;
     private final StoredJobs observed;
+    /** The number of the server that gets the next request. */
+    private int asked;
 
     JobSimulation(long seed, Stage stage) {
         random = new Random(new Random(seed).nextLong()); // close seeds would begin alike
@@ -76,7 +79,13 @@ final class JobSimulation {
             faults.startServers(new World(random, time, queues, faults, ledger));
             for (int days = random.nextInt(3); days >= 0; days--) {
                 for (int actions = 2 + random.nextInt(5); actions > 0; actions--) {
-                    operate();
+                    int action = random.nextInt(18);
+                    asked = random.nextInt(2);
+                    operate(action);
+                    if (random.nextInt(5) == 0) { // a second operator has the same idea, on the other server
+                        asked = 1 - asked;
+                        operate(action);
+                    }
                     time.sleep(Duration.ofMillis(random.nextInt(random.nextInt(4) == 0 ? 30_000 : 3_000)));
                     ledger.checkCounts(jobs(any -> true));
                 }
@@ -95,8 +104,8 @@ final class JobSimulation {
         }
     }
 
-    private void operate() {
-        switch (random.nextInt(16)) {
+    private void operate(int action) {
+        switch (action) {
             case 0, 1, 2 -> start(Action.DELETE, "", false);
             case 3, 4 -> start(Action.DELETE, "", true);
             case 5 -> start(random.nextBoolean() ? Action.MOVE : Action.RESEND, OTHER, false);
@@ -106,6 +115,8 @@ final class JobSimulation {
             case 12 -> any(JobStatus::resumable).ifPresent(this::resume);
             case 13 -> haveSecondThoughts();
             case 14 -> restoreOne();
+            case 15 -> moveByName();
+            case 16 -> redrive();
             default -> faults.strike(faults.anyServer());
         }
     }
@@ -115,6 +126,7 @@ final class JobSimulation {
         start(Action.DELETE, "", random.nextBoolean());
         time.sleep(Duration.ofSeconds(1));
         faults.strike(faults.anyServer());
+        asked = random.nextInt(2);
         any(job -> job.ended().isEmpty()).ifPresent(this::cancel);
     }
 
@@ -132,6 +144,22 @@ final class JobSimulation {
         Request request = ledger.newRequest();
         QueueRange range = new QueueRange(SimulatedConsole.PORT, INPUT, "", 1 + random.nextInt(6));
         ask(request, "delete from " + INPUT, jobs -> jobs.deleteFromQueue(range, false, requester(request)));
+    }
+
+    private void moveByName() {
+        Request request = ledger.newRequest();
+        QueueRange range = new QueueRange(SimulatedConsole.PORT, random.nextBoolean() ? INPUT : BACKOUT, "",
+                1 + random.nextInt(6));
+        // Its job is not stored if the database is away, so only the answer has its counts.
+        ask(request, "move from " + range.queue(), jobs -> ledger.require(
+                jobs.moveFromQueue(range, OTHER, requester(request)).done() == request.moved,
+                "a move by name answers with a wrong count"));
+    }
+
+    private void redrive() {
+        Request request = ledger.newRequest();
+        RedriveWish wish = new RedriveWish("", "", 1 + random.nextInt(10), random.nextBoolean() ? 0 : 0.5, false);
+        ask(request, "redrive", jobs -> jobs.redrive(SimulatedConsole.PORT, wish, requester(request)));
     }
 
     private void undo(JobStatus delete) {
@@ -161,11 +189,10 @@ final class JobSimulation {
 
     private void cancel(JobStatus job) {
         Request request = ledger.requestOf(job);
-        SimulatedConsole server = faults.anyServer();
-        ask(server, request, "cancel", jobs -> {
+        ask(faults.server(asked), request, "cancel", jobs -> {
             int resumes = request.resumes;
             JobStatus answer = jobs.cancel(job.id(), requester(request));
-            if (request.resumes == resumes && !request.resuming) {
+            if (request.resumes == resumes && request.resuming == 0) {
                 ledger.cancelled(request, answer);
             }
         });
@@ -175,15 +202,15 @@ final class JobSimulation {
         Request request = ledger.requestOf(job);
         request.cancelledFrom = Long.MAX_VALUE;
         request.resumes++;
-        request.resuming = true;
+        request.resuming++;
         ask(request, "resume", jobs -> {
             jobs.resume(job.id(), requester(request));
-            request.resuming = false;
+            request.resuming--;
         });
     }
 
     private void ask(Request request, String what, Consumer<BulkJobs> call) {
-        SimulatedConsole server = faults.anyServer();
+        SimulatedConsole server = faults.server(asked);
         request.askedServers.add(server.process);
         ask(server, request, what, call);
     }

@@ -6,6 +6,8 @@ import io.github.backstop.console.failures.index.Indexer;
 import io.github.backstop.console.failures.query.Searches;
 import io.github.backstop.console.failures.query.Selector;
 import io.github.backstop.console.failures.query.SharedPlans;
+import io.github.backstop.dlq.management.DeadLetterQueueMXBean;
+import io.github.backstop.dlq.management.OpenRedrive;
 import io.github.backstop.fleet.journal.Journal;
 import io.github.backstop.fleet.journal.SimulatedDatabase;
 import io.github.backstop.fleet.queues.PortDirectory;
@@ -67,11 +69,19 @@ final class SimulatedConsole implements JobThreads, SimulatedDatabase.Link, Auto
                     case "refreshWatchedQueues" -> null;
                     default -> throw new AssertionError("the simulation lacks " + method.getName());
                 });
+        DeadLetterQueueMXBean letters = (DeadLetterQueueMXBean) Proxy.newProxyInstance(getClass().getClassLoader(),
+                new Class<?>[] {DeadLetterQueueMXBean.class}, (proxy, method, arguments) -> switch (method.getName()) {
+                    case "getRedrive" -> new OpenRedrive("NONE", 0, 0, 0, 0, "");
+                    case "noteRedriven" -> null;
+                    default -> throw new AssertionError("the simulation lacks " + method.getName());
+                });
         try {
             MBeanServer server = MBeanServerFactory.newMBeanServer();
             server.registerMBean(new StandardMBean(port, ListenerPortMXBean.class, true), name("ListenerPort"));
             server.registerMBean(new StandardMBean(access.asMXBean(), QueueAccessMXBean.class, true),
                     name("QueueAccess"));
+            server.registerMBean(new StandardMBean(letters, DeadLetterQueueMXBean.class, true),
+                    name("DeadLetterQueue"));
             return server;
         } catch (JMException e) {
             throw new IllegalStateException(e);

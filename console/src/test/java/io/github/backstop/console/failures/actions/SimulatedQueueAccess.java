@@ -4,6 +4,7 @@ package io.github.backstop.console.failures.actions;
 import io.github.backstop.console.failures.actions.SimulatedQueueManager.Message;
 import io.github.backstop.console.failures.actions.SimulatedQueueManager.Move;
 import io.github.backstop.port.management.ContentFilter;
+import io.github.backstop.port.management.DeadLetterScan;
 import io.github.backstop.port.management.Described;
 import io.github.backstop.port.management.Descriptor;
 import io.github.backstop.port.management.QueueAccessMXBean;
@@ -203,6 +204,11 @@ final class SimulatedQueueAccess {
                 .toList();
     }
 
+    public List<DeadLetterScan> nextDeadLetters(String session, String queue, String filter) {
+        return next(session, queue, 4).stream()
+                .map(message -> new DeadLetterScan(message.name(), true, SimulatedQueueManager.OTHER, "")).toList();
+    }
+
     private List<Message> next(String id, String queue, int most) {
         Session session = call(id);
         long after = session.cursors.getOrDefault(queue, 0L);
@@ -240,7 +246,7 @@ final class SimulatedQueueAccess {
 
     public QueueAccessMXBean.QueueManagerInfo queueManager(String session) {
         call(session);
-        return new QueueAccessMXBean.QueueManagerInfo("QM1", "QM1_ID", "");
+        return new QueueAccessMXBean.QueueManagerInfo("QM1", "QM1_ID", SimulatedQueueManager.BACKOUT);
     }
 
     public String baseName(String session, String queue) {
