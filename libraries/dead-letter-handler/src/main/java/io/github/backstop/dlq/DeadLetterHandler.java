@@ -28,6 +28,7 @@ public final class DeadLetterHandler {
     private final Consumer<String> report;
     private final Standing standing;
     private BiConsumer<String, String> departures = (messageId, text) -> { };
+    private boolean batches;
     private volatile boolean cancelled;
     private int taken;
     private int refused;
@@ -57,6 +58,11 @@ public final class DeadLetterHandler {
         departures = listener;
     }
 
+    /** See {@link DeadLetterQueue#allowBatches}. It applies to {@link #run}. */
+    void allowBatches(boolean noPortReadsIt) {
+        batches = noPortReadsIt;
+    }
+
     /** Ends {@link #run} after the current unit of work. */
     public void cancel() {
         cancelled = true;
@@ -70,6 +76,7 @@ public final class DeadLetterHandler {
     public HandlerResult run() throws MQException {
         say(HandlerMessage.STARTED, queue, table.rules().size());
         try (DeadLetterQueue letters = DeadLetterQueue.open(manager, queue, DeadLetterQueue.AS_DEFINED)) {
+            letters.allowBatches(batches);
             work(letters);
         }
         say(HandlerMessage.ENDED, queue, cancelled ? "it was cancelled" : "there is nothing left to do", taken,

@@ -15,6 +15,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.json.JSONObject;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -36,6 +37,9 @@ final class HandleCommand extends MqCommand {
 
     @Option(names = "--json", description = "Print the totals as JSON, and the log to standard error.")
     private boolean json;
+
+    @Mixin
+    private BatchOption batch;
 
     @Override
     Work prepare(Terminal terminal, Map<String, String> properties) throws IOException, InvalidRulesException {
@@ -60,6 +64,7 @@ final class HandleCommand extends MqCommand {
         }
         PrintStream log = json ? terminal.err() : terminal.out();
         DeadLetterHandler handler = new DeadLetterHandler(manager, input, table, log::println);
+        handler.allowBatches(batch.given);
         CountDownLatch ended = new CountDownLatch(1);
         Runtime.getRuntime().addShutdownHook(new Thread(() -> finishMessage(handler, ended), "dead-letter shutdown"));
         try {

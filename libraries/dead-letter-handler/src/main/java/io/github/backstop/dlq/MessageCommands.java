@@ -3,6 +3,7 @@ package io.github.backstop.dlq;
 
 import io.github.backstop.dlq.file.MessageFileFormat;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -82,14 +83,26 @@ final class MessageCommands {
     @Command(name = "copy", description = "Copy messages, with their context, to another queue.")
     static final class Copy extends WithTarget { }
 
-    @Command(name = "move", description = "Move messages unchanged, each in its own transaction.")
-    static final class Move extends WithTarget { }
+    @Command(name = "move", description = "Move messages unchanged.")
+    static final class Move extends WithTarget {
+        @Mixin
+        private BatchOption batch;
+
+        @Override
+        QueueWork work() {
+            return batch.given ? super.work().inBatches() : super.work();
+        }
+    }
 
     @Command(name = "delete", description = "Delete messages permanently. Requires --id or --most.")
     static final class Delete extends WithId {
+        @Mixin
+        private BatchOption batch;
+
         @Override
         QueueWork work() {
-            return workOn(id, "", 0);
+            QueueWork work = workOn(id, "", 0);
+            return batch.given ? work.inBatches() : work;
         }
     }
 }

@@ -80,12 +80,12 @@ final class QueueTools {
         }
     }
 
-    int move(String target) throws MQException {
-        return take(Optional.of(Target.local(target)), moved -> { });
+    int move(String target, boolean batches) throws MQException {
+        return take(Optional.of(Target.local(target)), batches, moved -> { });
     }
 
-    int delete(Consumer<Letter> deleted) throws MQException {
-        return take(Optional.empty(), deleted);
+    int delete(boolean batches, Consumer<Letter> deleted) throws MQException {
+        return take(Optional.empty(), batches, deleted);
     }
 
     /** All messages of a file; one that is refused ends it. */
@@ -127,8 +127,9 @@ final class QueueTools {
     }
 
     /** @param target empty for a delete */
-    private int take(Optional<Target> target, Consumer<Letter> taken) throws MQException {
+    private int take(Optional<Target> target, boolean batches, Consumer<Letter> taken) throws MQException {
         try (DeadLetterQueue letters = DeadLetterQueue.open(manager, queue, DeadLetterQueue.SHARED)) {
+            letters.allowBatches(batches);
             int there = letters.depth();
             AtomicInteger count = new AtomicInteger();
             for (int seen = 0; seen < there && count.get() < most; seen++) {

@@ -43,7 +43,7 @@ public final class Redrive {
         pace = new Pace(order.perSecond());
     }
 
-    /** Ends it after the current unit of work; every message is where it was, or where it belongs. */
+    /** Ends it after the current message; every message is where it was, or where it belongs. */
     public void cancel() {
         pace.cancel();
     }
@@ -75,8 +75,7 @@ public final class Redrive {
     private void work(DeadLetterQueue letters) throws MQException {
         Optional<MessageName> name = order.messageId().map(id -> MessageName.of(id, order.qualifier()));
         int there = letters.depth();
-        while (!pace.isCancelled() && progress.seen() + letters.scheduled() < there
-                && progress.matched() + letters.scheduled() < order.most()) {
+        while (!pace.isCancelled() && progress.seen() < there && progress.matched() < order.most()) {
             Optional<Letter> next = letters.find(name, DeadLetterQueue.HEAD, this::matches);
             if (next.isEmpty()) {
                 break;
@@ -88,11 +87,9 @@ public final class Redrive {
             }
             handle(next.get(), letters);
             if (name.isPresent()) {
-                letters.flush(pace::isCancelled);
                 return;
             }
         }
-        letters.flush(pace::isCancelled);
         if (order.dryRun() && progress.matched() == order.most()) {
             progress = progress.outOf(there); // where the limit happened to be reached tells an operator nothing
         }
@@ -108,13 +105,7 @@ public final class Redrive {
             steps.accept(new Step(letter, Action.REDRIVE.queueFor(letter.facts()), null));
             return;
         }
-        letters.schedule(Action.REDRIVE, letter, pace::isCancelled, outcome -> count(letter, outcome));
-        if (pace.isLimited()) {
-            letters.flush(pace::isCancelled);
-        }
-    }
-
-    private void count(Letter letter, Outcome outcome) {
+        Outcome outcome = letters.perform(Action.REDRIVE, letter);
         progress = progress.looked(true);
         if (outcome.kind() == Outcome.Kind.DONE) {
             progress = progress.moved();

@@ -12,7 +12,6 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
@@ -20,7 +19,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The tools read ahead, and share a unit of work among several messages. */
@@ -51,7 +49,7 @@ class BatchesTest {
     private String work(String verb, String queue, String target, int most, String input)
             throws MQException, IOException {
         StringBuilder out = new StringBuilder();
-        QueueWork.of(verb, queue, target, "", most, 0).perform(connection,
+        QueueWork.of(verb, queue, target, "", most, 0).inBatches().perform(connection,
                 new BufferedReader(new StringReader(input)), out::append);
         return out.toString();
     }
@@ -86,22 +84,20 @@ class BatchesTest {
         assertThat(numbersOn("ORDERS")).isEqualTo(range(0, MANY));
     }
 
-    /** A stopped port may read FROM, and the command cannot see that. */
-    @ParameterizedTest
-    @CsvSource({"FROM, '', false, 10", "FROM, BOQNAME(PARKED), false, 10", "FROM, BOQNAME(FROM), false, 2",
-        "FROM, BOQNAME(FROM.ALIAS), false, 2", "DLQ, '', false, 2", "FROM, '', true, 2"})
-    void onlyFailedMessagesShareAUnitOfWork(String source, String ofTarget, boolean dead, int commits)
-            throws Exception {
-        site.mqsc("DEFINE QLOCAL(FROM)\nDEFINE QALIAS(FROM.ALIAS) TARGET(FROM)\nALTER QLOCAL(ORDERS) " + ofTarget);
-        Dead.putAll(site.operator(), source, range(0, 10).stream().map(number -> Dead.to("ORDERS").text("#" + number)
-                .with(message -> message.format = dead ? message.format : CMQC.MQFMT_NONE)).toList());
+    /** A stopped port may read even the dead-letter queue, and the tools cannot see that. */
+    @Test
+    void unlessTheOperatorAllowsBatchesEachMessageGoesAlone() throws Exception {
+        fill(30, any -> Dead.to("ORDERS"));
         site.queueManager().recorder().start();
 
-        work("move", source, "ORDERS", 0, "");
+        QueueWork.of("move", "DLQ", "ORDERS", "", 10, 0).perform(connection, new BufferedReader(new StringReader("")),
+                any -> { });
+        new Redrive(connection, "DLQ", RedriveOrder.of("", "", 10, 0, false), step -> { }).run();
+        site.handler(connection, "WAIT(NO)\nACTION(RETRY)").run();
 
         assertThat(site.queueManager().recorder().calls()).filteredOn(call -> call.verb().name().equals("MQCMIT"))
-                .hasSize(commits);
-        assertThat(numbersOn("ORDERS")).isEqualTo(range(0, 10));
+                .hasSize(30);
+        assertThat(numbersOn("ORDERS")).isEqualTo(range(0, 30));
     }
 
     @Test
@@ -133,7 +129,10 @@ class BatchesTest {
         fill(MANY, any -> Dead.to("ORDERS"));
         site.mqsc("ALTER QLOCAL(ORDERS) MAXDEPTH(" + (MANY - 3) + ")");
 
-        HandlerResult result = site.handler(connection, "WAIT(NO)\nACTION(RETRY)\nACTION(FWD) FWDQ(PARKED)").run();
+        DeadLetterHandler handler = site.handler(connection, "WAIT(NO)\nACTION(RETRY)\nACTION(FWD) FWDQ(PARKED)");
+        handler.allowBatches(true);
+
+        HandlerResult result = handler.run();
 
         assertThat(tripsForEach()).isLessThan(1.5);
         assertThat(result).isEqualTo(new HandlerResult(MANY, 3, false));
@@ -142,24 +141,14 @@ class BatchesTest {
     }
 
     @Test
-    void aRedriveBatchesAcrossTargets() throws Exception {
+    void theHandlerBatchesAcrossTargets() throws Exception {
         fill(MANY, number -> Dead.to(number % 2 == 0 ? "ORDERS" : "PARKED"));
+        DeadLetterHandler handler = site.handler(connection, "WAIT(NO)\nACTION(RETRY)");
+        handler.allowBatches(true);
 
-        RedriveProgress end = new Redrive(connection, "DLQ", RedriveOrder.of("", "", 0, 0, false), step -> { }).run();
+        assertThat(handler.run()).isEqualTo(new HandlerResult(MANY, 0, false));
 
         assertThat(tripsForEach()).isLessThan(1.5);
-        assertThat(end).isEqualTo(new RedriveProgress(RedriveProgress.State.DONE, MANY, MANY, MANY, 0, ""));
         assertThat(numbersOn("ORDERS")).hasSize(MANY / 2).isSorted().allMatch(number -> number % 2 == 0);
-    }
-
-    @Test
-    void aRedriveWithARateLimitCommitsEachMessageAlone() throws Exception {
-        fill(10, any -> Dead.to("ORDERS"));
-        List<Integer> arrived = new ArrayList<>();
-
-        new Redrive(connection, "DLQ", RedriveOrder.of("", "", 0, 5000, false),
-                step -> arrived.add(site.depth("ORDERS"))).run();
-
-        assertThat(arrived).isEqualTo(range(1, 11));
     }
 }

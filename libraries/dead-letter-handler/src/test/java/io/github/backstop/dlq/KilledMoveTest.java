@@ -114,8 +114,8 @@ class KilledMoveTest {
     }
 
     private Process move(int port) throws Exception {
-        return JavaProcess.of(DlqProgram.class, "move", "--address", "127.0.0.1(" + port + ")", "FROM", "TO")
-                .redirectErrorStream(true).redirectOutput(directory.resolve("out").toFile()).start();
+        return JavaProcess.of(DlqProgram.class, "move", "--batch", "--address", "127.0.0.1(" + port + ")", "FROM",
+                "TO").redirectErrorStream(true).redirectOutput(directory.resolve("out").toFile()).start();
     }
 
     private static int depth(int port) throws MQException {

@@ -150,6 +150,7 @@ class NothingLostTest {
                         handler[0].cancel();
                     }
                 });
+        handler[0].allowBatches(true);
         HandlerResult result = handler[0].run();
         connection.disconnect();
 

@@ -7,7 +7,6 @@ import io.github.backstop.connector.move.Move;
 import io.github.backstop.connector.move.MoveResult;
 import io.github.backstop.connector.move.OperatorQueue;
 import io.github.backstop.connector.move.Target;
-import io.github.backstop.dlq.PortInputs;
 import io.github.backstop.port.management.Descriptor;
 import io.github.backstop.port.management.Transfer;
 import io.github.backstop.port.management.Transfer.Action;

@@ -31,7 +31,6 @@ final class BatchMover implements AutoCloseable {
     private final QueueCursor source;
     private final Mover mover;
     private final InquiredQueues queues;
-    private final FailureSigns signs;
     /** How many moves must succeed alone before any share a unit of work. The first tries the target. */
     private int alone = 1;
     private Boolean readByPort; // null until it is needed
@@ -41,12 +40,6 @@ final class BatchMover implements AutoCloseable {
         this.source = source;
         this.mover = mover;
         queues = new InquiredQueues(manager);
-        signs = new FailureSigns(manager, source.name(), queues);
-    }
-
-    /** See {@link OperatorQueue#mayBatch}. */
-    List<Move> mayBatch(List<Move> moves) throws MQException {
-        return moves.subList(0, moves.size() < FEWEST ? 1 : Math.max(1, signs.countFailed(moves)));
     }
 
     /** See {@link OperatorQueue#moveFirst}. */

@@ -169,14 +169,6 @@ public final class OperatorQueue implements AutoCloseable {
         return batches.moveFirst(moves, portInputs);
     }
 
-    /**
-     * For a caller of {@link #moveFirst} that does not know all ports. Returns the first move, and the next ones as far
-     * as all are of dead letters, or go from a backout queue to a queue that names it.
-     */
-    public List<Move> mayBatch(List<Move> moves) throws MQException {
-        return batches.mayBatch(moves);
-    }
-
     /** Returns the message last seen, with more of it if its start ends within a header. */
     public MQMessage withHeaders(MQMessage start) throws MQException {
         byte[] data = MessageCopies.data(start);

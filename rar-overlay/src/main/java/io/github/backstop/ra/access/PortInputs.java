@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.github.backstop.dlq;
+package io.github.backstop.ra.access;
 
 import java.lang.management.ManagementFactory;
 import java.util.Set;
@@ -10,12 +10,12 @@ import javax.management.MBeanServer;
 import javax.management.ObjectName;
 
 /** The queues that ports read. A raised BackoutCount counts there as a failed delivery, even without BOTHRESH. */
-public final class PortInputs {
+final class PortInputs {
     private PortInputs() {
     }
 
     /** Returns them as configured, for the running and stopped ports of all adapters in this JVM. */
-    public static Set<String> ofThisServer() {
+    static Set<String> ofThisServer() {
         MBeanServer server = ManagementFactory.getPlatformMBeanServer();
         Set<String> queues = new TreeSet<>();
         try {
