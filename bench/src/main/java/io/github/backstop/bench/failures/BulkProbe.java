@@ -197,7 +197,8 @@ public final class BulkProbe {
     }
 
     private void deleteByName(int count) {
-        delete = finish(services.jobs().deleteFromQueue(new QueueRange(port, "BOQ", "", count), false, OPERATOR), count);
+        QueueRange all = new QueueRange(port, "BOQ", "", count);
+        delete = finish(services.jobs().deleteFromQueue(all, false, OPERATOR), count);
     }
 
     private void purge(int count) {

@@ -82,7 +82,8 @@ final class TransferBatch {
                 results.add(new TransferResult(Status.CANCELLED, ""));
                 return;
             }
-            for (MoveResult result : queue.moveFirst(mayShare ? moves : moves.subList(0, 1), PortInputs::ofThisServer)) {
+            List<Move> together = mayShare ? moves : moves.subList(0, 1);
+            for (MoveResult result : queue.moveFirst(together, PortInputs::ofThisServer)) {
                 moves.remove(0);
                 Transfer transfer = transfers.get(results.size());
                 add(Transfers.result(result, transfer.action().name().toLowerCase(Locale.ROOT), transfer), session);

@@ -41,8 +41,9 @@ final class SelectedLetters implements AutoCloseable {
         session.seek(queue, "");
         Iterator<DeadLetterScan> letters = session.scanDeadLetters(queue, wish.filter()).iterator();
         DeadLetterScan waiting = null;
+        int most = wish.most() == 0 ? Integer.MAX_VALUE : wish.most();
         int seen = 0;
-        for (int matches = 0; letters.hasNext() && seen < depth && (wish.most() == 0 || matches < wish.most()); seen++) {
+        for (int matches = 0; letters.hasNext() && seen < depth && matches < most; seen++) {
             DeadLetterScan letter = letters.next();
             if (letter.matches()) {
                 add(file, waiting, seen);
