@@ -15,6 +15,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -238,6 +239,20 @@ class PortApiTest {
         assertThat(http.status).isEqualTo(409);
         assertThat(http.body.toString()).contains("1 of 2", "still stopping");
         assertThat(other.asked).containsExactly("start[alice at 192.0.2.7]");
+    }
+
+    @Test
+    @Tag("console")
+    void aSelectionWaitsOnlyOnceForTheMessagesThatHadStoppedItsPorts() throws Exception {
+        FakePort slow = FakePort.full("a").obeying().in(API.server);
+        FakePort next = FakePort.full("b").obeying().in(API.server);
+        FakePort withoutMessage = new FakePort("c", "STOPPED").with("StoppedBy", "OPERATOR").obeying().in(API.server);
+
+        assertThat(post("/start-ports?port=a&port=b&port=c").status).isEqualTo(200);
+
+        assertThat(slow.statusReads).hasValueGreaterThan(withoutMessage.statusReads.get());
+        assertThat(next.statusReads).hasValue(withoutMessage.statusReads.get());
+        assertThat(next.asked).containsExactly("start[alice at 192.0.2.7]");
     }
 
     @Test

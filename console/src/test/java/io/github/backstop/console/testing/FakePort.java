@@ -27,6 +27,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
 import javax.management.MBeanServer;
 import javax.management.ObjectName;
 import javax.management.StandardMBean;
@@ -37,6 +38,7 @@ public final class FakePort {
             Map.of(long.class, 0L, int.class, 0, Map.class, Map.of(), List.class, List.of(), String.class, "");
 
     public final List<String> asked = new CopyOnWriteArrayList<>();
+    public final AtomicInteger statusReads = new AtomicInteger();
     public volatile RuntimeException refusal;
     private final Map<String, Object> attributes = Collections.synchronizedMap(new HashMap<>());
     private final Map<String, String> statusFields = new ConcurrentHashMap<>();
@@ -125,6 +127,7 @@ public final class FakePort {
             return attributes.getOrDefault(method.substring("is".length()), false);
         }
         if (method.equals("getStatus")) {
+            statusReads.incrementAndGet();
             Map<String, String> status = new FakeStatus(attributes).fields();
             status.putAll(statusFields);
             return status;
