@@ -20,6 +20,8 @@ import java.util.stream.Stream;
 import org.apache.commons.io.file.PathUtils;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** After a migration, the description stands in for the cell. */
 class WrittenDescriptionTest {
@@ -35,14 +37,8 @@ class WrittenDescriptionTest {
 
     @Test
     void theCellsValuesReachARenderedArchiveAndItsSecretStaysOutOfTheFile() throws IOException {
-        TestCell cell = new TestCell(directory).write(TestCell.MODULE + "ejb-jar.xml", DESCRIPTOR)
-                .replace(TestCell.BINDING, "</message-driven>", "<env-entry name='mode' value='LIVE'/>"
-                        + "<env-entry name='partnerPassword' value='sesame'/></message-driven>");
-        Files.write(cell.root.resolve("applications/claims.ear/claims.ear"),
-                TestInput.zip("claims-ejb.jar", TestInput.zip("META-INF/ejb-jar.xml", DESCRIPTOR)));
-        cell.migrate();
-        PathUtils.deleteDirectory(cell.profile);
-        Path server = Files.move(cell.output.resolve("n1.s1"), directory.resolve("elsewhere"));
+        Path server = migrateWith("<env-entry name='mode' value='LIVE'/>"
+                + "<env-entry name='partnerPassword' value='sesame'/>");
         DescriptionFile file = DescriptionFile.read(server.resolve(DescriptionFile.NAME));
 
         assertThat(file.description().applications().get("claims.ear").beans()).singleElement().isEqualTo(
@@ -52,12 +48,36 @@ class WrittenDescriptionTest {
 
         Path secrets = server.resolve("secrets.env");
         Files.writeString(secrets, Files.readString(secrets).replace("PARTNERPASSWORD=", "PARTNERPASSWORD='open'"));
+        assertThat(renderedDescriptor(file))
+                .containsSubsequence("mode", ">LIVE<", "partnerPassword", ">open<", "limit", ">TEST<");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"Dear ${name}", "${PATH}", "${user.home}/reports", "costs $${amount}", "${", "$5", ""})
+    void aValueThatOnlyLooksLikeAVariableReachesTheArchiveUnchanged(String value) throws IOException {
+        Path server = migrateWith("<env-entry name='mode' value='" + value + "'/>");
+
+        assertThat(renderedDescriptor(DescriptionFile.read(server.resolve(DescriptionFile.NAME))))
+                .containsSubsequence("mode", value.isEmpty() ? "<env-entry-value/>" : ">" + value + "<", "limit");
+    }
+
+    /** Returns the output, away from the cell, which is gone. */
+    private Path migrateWith(String bindings) throws IOException {
+        TestCell cell = new TestCell(directory).write(TestCell.MODULE + "ejb-jar.xml", DESCRIPTOR)
+                .replace(TestCell.BINDING, "</message-driven>", bindings + "</message-driven>");
+        Files.write(cell.root.resolve("applications/claims.ear/claims.ear"),
+                TestInput.zip("claims-ejb.jar", TestInput.zip("META-INF/ejb-jar.xml", DESCRIPTOR)));
+        cell.migrate();
+        PathUtils.deleteDirectory(cell.profile);
+        return Files.move(cell.output.resolve("n1.s1"), directory.resolve("elsewhere"));
+    }
+
+    private String renderedDescriptor(DescriptionFile file) throws IOException {
         Path converted = directory.resolve("converted.ear");
         Conversion.all(Installations.of(file)).get(0).writeTo(converted);
         try (FileSystem ear = FileSystems.newFileSystem(converted);
                 FileSystem jar = FileSystems.newFileSystem(ear.getPath("claims-ejb.jar"))) {
-            assertThat(Files.readString(jar.getPath("META-INF/ejb-jar.xml")))
-                    .containsSubsequence("mode", ">LIVE<", "partnerPassword", ">open<", "limit", ">TEST<");
+            return Files.readString(jar.getPath("META-INF/ejb-jar.xml"));
         }
     }
 
