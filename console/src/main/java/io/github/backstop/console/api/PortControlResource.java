@@ -18,6 +18,7 @@ import io.github.backstop.fleet.member.FleetServer;
 import io.github.backstop.fleet.member.RollingApply;
 import io.github.backstop.fleet.member.ServerPort;
 import io.github.backstop.fleet.ports.CommandEffect;
+import io.github.backstop.fleet.ports.FirstDeliveries;
 import io.github.backstop.fleet.ports.NoSuchPortException;
 import io.github.backstop.fleet.ports.PortCommand;
 import io.github.backstop.fleet.ports.PortRefusedException;
@@ -158,7 +159,7 @@ public class PortControlResource {
 
     private Response changeOne(PortCommand verb, String port, String server, String scope) {
         requireOneScope(verb, server != null, scope);
-        Message done = onServer(verb, port, server);
+        Message done = onServer(verb, port, server, new FirstDeliveries());
         diagnose(verb, List.of(port), server != null);
         return Response.ok(done)
                 .header(ProgressHeaders.NOTICE, server == null ? onlyHere(verb) : null).build();
@@ -206,7 +207,9 @@ public class PortControlResource {
                 throw MissingPorts.explained(fleet, new NoSuchPortException(name));
             }
         }
-        Function<String, Message> action = everywhere ? everywhere(verb, names) : port -> onServer(verb, port, null);
+        FirstDeliveries deliveries = new FirstDeliveries();
+        Function<String, Message> action = everywhere ? everywhere(verb, names)
+                : port -> onServer(verb, port, null, deliveries);
         List<PortResult> results = names.stream().distinct().map(name -> attempt(name, action)).toList();
         diagnose(verb, names, everywhere);
         List<String> refused = results.stream().filter(result -> !result.done()).map(PortResult::port).toList();
@@ -226,14 +229,15 @@ public class PortControlResource {
     }
 
     /** @param server null for this one */
-    private Message onServer(PortCommand verb, String port, String server) {
+    private Message onServer(PortCommand verb, String port, String server, FirstDeliveries deliveries) {
         return new PortAudit(request, port, word(verb) + (server == null ? "" : " on " + server)).run(operator ->
-                server == null ? here(verb, port, operator) : fleet.on(server.strip(), verb, port, operator).require());
+                server == null ? here(verb, port, operator, deliveries)
+                        : fleet.on(server.strip(), verb, port, operator).require());
     }
 
-    private String here(PortCommand verb, String port, String operator) {
+    private String here(PortCommand verb, String port, String operator, FirstDeliveries deliveries) {
         try {
-            CommandEffect effect = verb.run(ports, port, operator);
+            CommandEffect effect = verb.run(ports, port, operator, deliveries);
             fleet.recentPorts().changed(port); // the next request may go to another server
             return port + " is now " + effect.text();
         } catch (NoSuchPortException notHere) {
@@ -251,9 +255,10 @@ public class PortControlResource {
     private Function<String, Message> everywhere(PortCommand verb, List<String> names) {
         List<String> viaFleet = fleet.isShared() ? withoutClusters(names) : List.of();
         Map<String, CommandOutcome> outcomes = new HashMap<>();
+        FirstDeliveries deliveries = new FirstDeliveries();
         return port -> new PortAudit(request, port, word(verb) + " everywhere").run(operator -> {
             if (!viaFleet.contains(port)) {
-                return onCluster(verb, port, operator);
+                return onCluster(verb, port, operator, deliveries);
             } else if (outcomes.isEmpty()) {
                 outcomes.putAll(fleet.everywhere(verb, viaFleet, operator));
             }
@@ -271,11 +276,11 @@ public class PortControlResource {
         return names.stream().filter(name -> !clustered.contains(name)).toList();
     }
 
-    private String onCluster(PortCommand verb, String port, String operator) {
+    private String onCluster(PortCommand verb, String port, String operator, FirstDeliveries deliveries) {
         if (verb == PortCommand.START) {
             PortView before = ports.view(port);
             ports.port(port).startEverywhere(operator);
-            PortCommand.awaitFirstDelivery(ports, before);
+            deliveries.await(ports, before);
         } else {
             ports.port(port).stopEverywhere(operator);
         }

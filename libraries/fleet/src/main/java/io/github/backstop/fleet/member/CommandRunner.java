@@ -6,6 +6,7 @@ import io.github.backstop.common.privacy.Quoting;
 import io.github.backstop.fleet.member.CommandRows.Command;
 import io.github.backstop.fleet.member.CommandRows.Result;
 import io.github.backstop.fleet.ports.CommandEffect;
+import io.github.backstop.fleet.ports.FirstDeliveries;
 import io.github.backstop.fleet.ports.NoSuchPortException;
 import io.github.backstop.fleet.ports.PortCommand;
 import io.github.backstop.fleet.ports.PortView;
@@ -103,7 +104,7 @@ final class CommandRunner {
     static Result run(Ports ports, Command command) {
         return attempt(() -> {
             if (!command.isFleetStop()) {
-                return command.verb().run(ports, command.port(), command.operator());
+                return command.verb().run(ports, command.port(), command.operator(), new FirstDeliveries());
             }
             ports.port(command.port()).stopWithFleet(command.operator());
             return CommandEffect.of(ports.view(command.port()));
