@@ -53,9 +53,8 @@ record MBeanCall(String method, ObjectName name, List<Object> arguments) {
         return ObjectName.unquote(name.getKeyProperty("name"));
     }
 
-    /** The timer only has a port apply its own rules, which must go on. */
     boolean needsSameRelease() {
-        return method.equals("invoke") && !arguments.get(0).equals("handleScheduled");
+        return method.equals("invoke");
     }
 
     boolean needsInputQueue() {
