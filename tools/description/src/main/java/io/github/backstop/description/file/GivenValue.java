@@ -25,7 +25,8 @@ record GivenValue(String key, int line, Shape.Value shape, String text) {
             return Optional.of(key + " cannot have a variable. Write its value");
         }
         if (Variables.replace(text, name -> "").contains("${")) {
-            return Optional.of(key + " has ${ without a variable's name. Write ${NAME}, with letters, digits and _");
+            return Optional.of(key + " has ${ without a variable's name. Write ${NAME}, with letters, digits and _"
+                    + (shape.content() == Shape.Content.ENTRY ? ", or $${ for the text ${" : ""));
         }
         if (shape.content() != Shape.Content.TEXT && holdsSecret()) {
             return Optional.of(key + " holds a password. Write ${NAME} in its place, and NAME='...' into secrets.env");

@@ -2,6 +2,7 @@
 package io.github.backstop.description.file;
 
 import io.github.backstop.common.property.Spelling;
+import io.github.backstop.description.model.EntryValues;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -139,7 +140,8 @@ final class SectionReader {
                     + "or &");
             return "";
         }
-        values.add(new GivenValue(name, line(node), shape, scalar.getValue()));
+        values.add(new GivenValue(name, line(node), shape, shape.content() == Shape.Content.ENTRY
+                ? EntryValues.withoutEscapes(scalar.getValue()) : scalar.getValue()));
         return scalar.getValue();
     }
 

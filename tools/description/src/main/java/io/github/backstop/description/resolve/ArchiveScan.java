@@ -20,7 +20,7 @@ import io.github.backstop.description.file.Problem;
 import io.github.backstop.description.model.Application;
 import io.github.backstop.description.model.ApplicationModule;
 import io.github.backstop.description.model.Bean;
-import io.github.backstop.description.model.Variables;
+import io.github.backstop.description.model.EntryValues;
 import io.github.backstop.description.plan.ApplicationPlan;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -130,7 +130,7 @@ final class ArchiveScan {
                 typeOf(owner), resources.destinations.containsKey(resource) ? Reference.Type.RESOURCE_ENV
                 : Reference.Type.RESOURCE, name, false, resource, "", source, true)));
         owner.environment().forEach((name, value) -> bindings.entries().add(new ModuleSettings.EnvironmentEntry(
-                owner.name(), JndiNames.inEnvironment(name), Variables.replace(value, variables::get), true,
+                owner.name(), JndiNames.inEnvironment(name), EntryValues.text(value, variables::get), true,
                 source.file())));
     }
 

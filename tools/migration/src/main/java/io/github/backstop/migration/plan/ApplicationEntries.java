@@ -10,6 +10,7 @@ import io.github.backstop.description.archive.Secrets;
 import io.github.backstop.description.model.Application;
 import io.github.backstop.description.model.ApplicationModule;
 import io.github.backstop.description.model.Bean;
+import io.github.backstop.description.model.EntryValues;
 import io.github.backstop.description.model.Variables;
 import io.github.backstop.description.plan.ApplicationPlan;
 import io.github.backstop.description.plan.Placeholder;
@@ -70,7 +71,7 @@ final class ApplicationEntries {
 
     private String value(ApplicationPlan application, EnvironmentEntry entry) {
         if (entry.value().isEmpty() || !Secrets.holdsSecret(entry.name(), entry.value())) {
-            return entry.value();
+            return EntryValues.of(entry.value());
         }
         String name = variables.claim("ENTRY_" + EnvironmentVariable.nameFor(entry.name()));
         secrets.add(new Placeholder(name, ("env-entry " + entry.name() + " of " + application.name() + " "
