@@ -7,7 +7,7 @@ import io.github.backstop.dlq.management.ManagedDeadLetters;
 import io.github.backstop.dlq.management.RulesSchedule;
 import io.github.backstop.port.config.PortSettings;
 import io.github.backstop.ra.config.ConnectionSettings;
-import io.github.backstop.ra.members.GroupPort;
+import io.github.backstop.ra.group.GroupPort;
 import io.github.backstop.ra.mq.MqConnections;
 import io.github.backstop.ra.requeue.SourceQueue;
 import io.github.backstop.ra.support.OwnThreads;

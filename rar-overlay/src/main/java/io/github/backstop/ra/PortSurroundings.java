@@ -12,7 +12,7 @@ import io.github.backstop.ra.config.ActivationConfig;
 import io.github.backstop.ra.config.ConnectionSettings;
 import io.github.backstop.ra.delegate.ibm.IbmRoute;
 import io.github.backstop.ra.delegate.ibm.OwnConnection;
-import io.github.backstop.ra.members.GroupPort;
+import io.github.backstop.ra.group.GroupPort;
 import io.github.backstop.ra.mq.MqConnections;
 import io.github.backstop.ra.overlay.GatedEndpoint;
 import io.github.backstop.ra.requeue.SourceQueue;

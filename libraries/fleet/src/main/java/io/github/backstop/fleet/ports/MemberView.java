@@ -2,6 +2,7 @@
 package io.github.backstop.fleet.ports;
 
 import io.github.backstop.fleet.text.ShortText;
+import io.github.backstop.ra.members.MemberStatus;
 import java.util.List;
 import java.util.function.Function;
 import javax.management.MBeanServer;
@@ -23,15 +24,15 @@ public record MemberView(String queueManager, String queueManagerId, String addr
             return List.of();
         }
         try {
-            return PortBean.MEMBERS.proxy(server, port).getMembers().stream().map(MemberView::cut).toList();
+            return PortBean.MEMBERS.proxy(server, port).getMembers().stream().map(MemberView::of).toList();
         } catch (NoSuchPortException undeployedMeanwhile) {
             return List.of();
         }
     }
 
-    private MemberView cut() {
-        return new MemberView(queueManager, queueManagerId, addresses, state, ShortText.cut(problem),
-                ShortText.cut(unanswered), primary);
+    private static MemberView of(MemberStatus status) {
+        return new MemberView(status.queueManager(), status.queueManagerId(), status.addresses(), status.state(),
+                ShortText.cut(status.problem()), ShortText.cut(status.unanswered()), status.primary());
     }
 
     /** Says of each member that gave no answer that a list of messages, which has just been read, leaves it out. */

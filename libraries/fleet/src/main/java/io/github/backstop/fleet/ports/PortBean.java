@@ -4,11 +4,11 @@ package io.github.backstop.fleet.ports;
 import io.github.backstop.port.check.CheckMXBean;
 import io.github.backstop.port.management.ListenerPortMXBean;
 import io.github.backstop.port.management.QueueAccessMXBean;
+import io.github.backstop.ra.members.MembersMXBean;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.lang.reflect.UndeclaredThrowableException;
-import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
@@ -34,13 +34,6 @@ public record PortBean<T>(String type, Class<T> declaration) {
     public static final PortBean<QueueAccessMXBean> ACCESS = new PortBean<>("QueueAccess", QueueAccessMXBean.class);
     public static final PortBean<CheckMXBean> CHECK = new PortBean<>("Check", CheckMXBean.class);
     public static final PortBean<MembersMXBean> MEMBERS = new PortBean<>("Members", MembersMXBean.class);
-
-    /** Mirrors the interface of this name in the adapter, which a console does not contain. */
-    public interface MembersMXBean {
-        List<MemberView> getMembers();
-
-        void refresh();
-    }
 
     public ObjectName name(String port) {
         return named(ObjectName.quote(port));

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.github.backstop.ra.members;
+package io.github.backstop.ra.group;
 
 import com.ibm.mq.MQException;
 import com.ibm.mq.MQQueueManager;

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.github.backstop.ra.members;
+package io.github.backstop.ra.group;
 
 import io.github.backstop.port.message.QueueSample;
 import io.github.backstop.port.message.WatchedQueues;

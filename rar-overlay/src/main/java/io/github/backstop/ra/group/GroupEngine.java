@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.github.backstop.ra.members;
+package io.github.backstop.ra.group;
 
 import io.github.backstop.runtime.Activation;
 import io.github.backstop.runtime.Delegate;

@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.github.backstop.ra.members;
+package io.github.backstop.ra.group;
 
 import com.ibm.mq.constants.CMQC;
 import io.github.backstop.common.privacy.Sentence;
 import io.github.backstop.connector.AddressStatus;
+import io.github.backstop.ra.members.MemberStatus;
+import io.github.backstop.ra.members.MembersMXBean;
 import io.github.backstop.ra.mq.MqConnections;
 import io.github.backstop.ra.mq.MqFailure;
 import io.github.backstop.ra.requeue.SourceQueue;
