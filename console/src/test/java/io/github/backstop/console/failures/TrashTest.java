@@ -149,6 +149,7 @@ class TrashTest extends Incident {
     }
 
     @Test
+    @Tag("slow")
     void aTrashQueueThatFillsDuringAJobIsNamedWithItsCure() throws Exception {
         queueManager.mqsc("ALTER QLOCAL(" + TRASH + ") MAXDEPTH(1)");
         sender.put("BOQ", Sender.text("first"), Sender.text("second"));
@@ -162,6 +163,7 @@ class TrashTest extends Incident {
     }
 
     @Test
+    @Tag("slow")
     void anUndoAndADownloadNameTheTrashQueueThatHasGone() throws Exception {
         System.setProperty(EDIT, "true");
         sender.put("BOQ", Sender.jms("ORDERS", "", "wrong"), Sender.jms("ORDERS", "", "old"));
@@ -208,6 +210,7 @@ class TrashTest extends Incident {
     }
 
     @Test
+    @Tag("slow")
     void aManagedSubscriptionsTrashIsNamedAfterItsBackoutQueue() throws Exception {
         queueManager.mqsc("DEFINE QLOCAL(NEWS.BOQ)\nDEFINE QLOCAL(NEWS.BOQ.TRASH)\n"
                 + "ALTER QMODEL(SYSTEM.DURABLE.MODEL.QUEUE) BOTHRESH(1) BOQNAME(NEWS.BOQ)");
@@ -268,6 +271,7 @@ class TrashTest extends Incident {
     }
 
     @Test
+    @Tag("slow")
     void anUndoThatWasRefusedCanBeRepeatedAndTellsEqualMessagesApart() throws Exception {
         for (String customer : List.of("Adams", "Baker", "Clark")) {
             sender.putCopy("BOQ", Sender.text("x".repeat(6000) + customer));

@@ -217,6 +217,7 @@ class WholeHistoryTest extends OperatedPort {
     }
 
     @Test
+    @Tag("slow")
     void aCommitThatIsRecordedCostsNoMoreRoundTripsThanAnother() throws Exception {
         int count = 40;
         adapter.setQueueWatchInterval("0");

@@ -7,6 +7,7 @@ import io.github.backstop.runtime.support.SimulatedQueue;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -138,6 +139,7 @@ class ExpiringMessagesTest extends RetryForFixture {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3, 4, 5})
+    @Tag("slow")
     void inMixedTrafficNoGoodMessageExpiresAndThoseWithoutExpiryKeepTheirOrder(int seed) {
         Random random = new Random(seed);
         SimulatedQueue queue = ordered("retryFor", "100");

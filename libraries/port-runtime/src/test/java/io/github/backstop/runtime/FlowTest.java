@@ -59,6 +59,7 @@ class FlowTest {
 
     @ParameterizedTest
     @CsvSource({"1, 0.01, 120", "5, 0.05, 30"})
+    @Tag("slow")
     void timeoutsDoNotHoldUpOneServer(int sessions, double share, int wait) {
         healthyMessagesFlowAndPoisonIsMoved(1, sessions, share, 30_000, wait, 4);
     }

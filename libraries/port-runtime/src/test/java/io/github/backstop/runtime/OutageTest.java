@@ -127,6 +127,7 @@ class OutageTest {
     @ParameterizedTest
     @EnumSource
     @Tag("deep")
+    @Tag("slow")
     void goodMessagesBehindALongRunOfBadOnesFlowAndTheBadOnesAreMoved(Cause cause) {
         poison = cause.thrown;
         SimulatedQueue queue = queue(3);

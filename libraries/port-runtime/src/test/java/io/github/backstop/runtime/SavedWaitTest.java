@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -58,6 +59,7 @@ class SavedWaitTest extends RetryForFixture {
     /** Each message leaves when the port has been up for its retryFor: not before, and within one further run. */
     @ParameterizedTest
     @MethodSource("seeds")
+    @Tag("slow")
     void withAnyRestartsTheQueueDrainsInThePortsOwnTime(int seed) {
         Random random = new Random(seed);
         int poisonMessages = 1 + seed % 3;
@@ -153,6 +155,7 @@ class SavedWaitTest extends RetryForFixture {
     }
 
     @Test
+    @Tag("slow")
     void anOutageMovesNothingHoweverOftenThePortRestarts() {
         SimulatedQueue queue = saving(ordered());
         outage = UNKNOWN;

@@ -14,6 +14,7 @@ import java.util.HexFormat;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -23,6 +24,7 @@ class CodePagesTest {
     private static final int LARGEST_CCSID = 65_535;
 
     @Test
+    @Tag("slow")
     void eachCcsidThatTheClientReadsHasItsCharset() {
         Map<Integer, Charset> expected = new TreeMap<>();
         Map<Integer, Charset> found = new TreeMap<>();

@@ -14,6 +14,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.github.backstop.formats.MessageDescriptor;
 import io.github.backstop.qmgr.call.GetOptions;
 import io.github.backstop.qmgr.call.GetResult;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -137,6 +138,7 @@ class GetTest {
     }
 
     @Test
+    @Tag("slow")
     void gettingByIdDoesNotWalkTheQueue() {
         fixture.mqsc("ALTER QLOCAL(Q1) MAXDEPTH(999999999)");
         for (int i = 0; i < 50_000; i++) {

@@ -24,6 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Omits and combines IBM's activation properties. A bean that the adapter would refuse has no clean verdict. */
+@Tag("slow")
 class AdapterVerdictTest {
     private static final List<String> DESTINATION = pairs("""
             destinationLookup=jms/in destinationLookup=jms/news destinationLookup=java:/jms/news destination=IN

@@ -77,6 +77,7 @@ class JobSimulationTest {
     }
 
     @Test
+    @Tag("slow")
     void afterAnyFaultsNoMessageHasVanishedByAccidentAndEveryCountIsTrue() {
         run(Long.getLong("simulation.first", 0), Long.getLong("simulation.seeds", QUICK_SEEDS));
     }

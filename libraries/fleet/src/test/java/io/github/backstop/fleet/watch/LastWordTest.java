@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import javax.management.JMException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -142,6 +143,7 @@ class LastWordTest extends SimulatedAlerts {
 
     @ParameterizedTest
     @EnumSource(names = {"OUTAGE", "POISON_IN_ORDER", "HANG", "NO_QUEUE_MANAGER"})
+    @Tag("slow")
     void anEndSaysWhetherADeliveryHasSucceeded(Fault fault) throws JMException {
         during(Fault.NONE, 30);
         during(fault, 120);
@@ -157,6 +159,7 @@ class LastWordTest extends SimulatedAlerts {
     @ParameterizedTest
     @CsvSource({"NONE_AND_IDLE, false, true", "NONE_AND_IDLE, true, false", "POISON_IN_ORDER, false, false",
         "OUTAGE, false, false", "HANG, false, false"})
+    @Tag("slow")
     void aReconnectionAsksForNoSearchIfNoMessageWasSeen(Fault before, boolean restart, boolean harmless)
             throws JMException {
         during(before, 120);
@@ -172,6 +175,7 @@ class LastWordTest extends SimulatedAlerts {
     @ParameterizedTest
     @CsvSource({"STOP_AND_IDLE, NONE", "STOP_AND_IDLE, NONE_AND_IDLE", "NO_QUEUE_MANAGER, NONE",
         "NO_QUEUE_MANAGER, NONE_AND_IDLE"})
+    @Tag("slow")
     void anEndDoesNotHideTheLossOfANonDurableSubscription(Fault fault, Fault after) throws JMException {
         port.nonDurable = true;
         during(fault, 60);
@@ -192,6 +196,7 @@ class LastWordTest extends SimulatedAlerts {
 
     @ParameterizedTest
     @EnumSource(names = {"NO_QUEUE_MANAGER", "OUTAGE", "HANG", "SOME_FAIL", "STOP_AND_IDLE"})
+    @Tag("slow")
     void anAlertVouchesOnlyForPersistentMessagesAndItsEndForNone(Fault fault) throws JMException {
         assertThat(during(fault, 120)).singleElement().asString().contains("Persistent messages stay");
 
@@ -220,6 +225,7 @@ class LastWordTest extends SimulatedAlerts {
 
     @ParameterizedTest
     @EnumSource(names = {"NO_QUEUE_MANAGER", "STOP_AND_IDLE"})
+    @Tag("slow")
     void anInterruptionAfterTheSuccessDoesNotDenyIt(Fault fault) throws JMException {
         during(Fault.SOME_FAIL, 120);
         during(Fault.NONE, 30);

@@ -57,6 +57,7 @@ class SeveralServersAlertsTest extends SimulatedAlerts {
     /** Both servers have committed before, and b then gets nothing but poison. */
     @ParameterizedTest
     @CsvSource({"NONE_AND_IDLE, true", "NONE, true", "NONE_AND_IDLE, false"})
+    @Tag("slow")
     void norDoThoseThatEndInAMoveOrWhileNoServerCommits(Fault ofA, boolean moved) throws JMException {
         fleet.pass(30);
         fleet.faults.put("a", ofA);
@@ -141,6 +142,7 @@ class SeveralServersAlertsTest extends SimulatedAlerts {
 
     @ParameterizedTest
     @EnumSource(names = {"HANG", "STOP_AND_IDLE", "WRONG_PASSWORD", "SOME_FAIL"})
+    @Tag("slow")
     void aNotificationNamesItsServer(Fault fault) throws JMException {
         passWithOnB(fault);
 
@@ -150,6 +152,7 @@ class SeveralServersAlertsTest extends SimulatedAlerts {
 
     @ParameterizedTest
     @CsvSource({"a, b", "b, a"})
+    @Tag("slow")
     void itNamesTheServerWhoseRemedyItGivesAndCountsTheOthers(String refused, String other) throws JMException {
         fleet.boot("c", 0, 0);
         fleet.faults.put(refused, Fault.WRONG_PASSWORD);
@@ -162,6 +165,7 @@ class SeveralServersAlertsTest extends SimulatedAlerts {
     /** Messages wait on both, but a thread dump of the standby would show nothing. */
     @ParameterizedTest
     @CsvSource({"a, b", "b, a"})
+    @Tag("slow")
     void aHangNamesItsServerAndNotTheStandby(String hung, String standby) throws JMException {
         fleet.pass(60); // until the next poll, so that both see the stall at once
         fleet.faults.put(hung, Fault.HANG);
@@ -174,6 +178,7 @@ class SeveralServersAlertsTest extends SimulatedAlerts {
     @ParameterizedTest
     @CsvSource({"false, NONE_AND_IDLE, Check where they went", "false, NONE, A delivery has succeeded",
         "true, NONE_AND_IDLE, that it missed are lost", "true, NONE, that it missed are lost"})
+    @Tag("slow")
     void aServerEndsTheAlertOfAPortThatItDoesNotRun(boolean nonDurable, Fault after, String end) throws JMException {
         fleet.boot("a", NEVER, 0);
         fleet.removeWebhook("b");

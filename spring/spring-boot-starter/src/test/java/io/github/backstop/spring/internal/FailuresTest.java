@@ -215,6 +215,7 @@ class FailuresTest {
 
     @ParameterizedTest
     @CsvSource({", DEGRADED", "ADAPTER_STOPPED, DEGRADED", "'POISON,STALLED', DOWN"})
+    @Tag("slow")
     void aListenerThatRunsForLongTakesTheApplicationDownOnlyOnRequest(String down, String expected) {
         Map<String, String> properties = new HashMap<>(Map.of("backstop.profile", "production",
                 "backstop.hung-delivery-threshold", "1"));
@@ -233,6 +234,7 @@ class FailuresTest {
 
     /** Spring's test framework keeps several contexts of one application open. */
     @Test
+    @Tag("slow")
     void twoContextsInOneJvmMayHaveTheSameListener() throws Exception {
         Map<String, String> shared = Map.of("backstop.state-directory", Site.stateDirectory());
         site.start(shared, Simple.class);
@@ -260,6 +262,7 @@ class FailuresTest {
     }
 
     @Test
+    @Tag("slow")
     void theDestinationIsResolvedAtEachStart() throws JMSException {
         site.start(Map.of(), Simple.class);
         site.registry().stop();

@@ -110,6 +110,7 @@ class SharedHomeTest {
     }
 
     @Test
+    @Tag("slow")
     void notesOnCrashesComeAlongAndJournalsDoNot() throws IOException {
         Path note = Path.of("deliveries", "other-1", "a.delivery");
         Files.createDirectories(shared.resolve(note).getParent());

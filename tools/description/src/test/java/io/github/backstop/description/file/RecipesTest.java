@@ -28,6 +28,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Named;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -111,6 +112,7 @@ class RecipesTest {
 
     @ParameterizedTest
     @MethodSource("recipes")
+    @Tag("slow")
     void aRecipesPortForecastsWhatThePageQuotes(String recipe) throws Exception {
         String quoted = recipe.lines().filter(line -> line.startsWith("> ")).findFirst().orElseThrow().substring(2);
 

@@ -16,6 +16,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -102,6 +103,7 @@ class InstallFaultsTest {
 
     @ParameterizedTest
     @MethodSource("seeds")
+    @Tag("slow")
     void aKilledInstallationCanBeRepeated(long seed) throws Exception {
         boolean killed = true;
         for (int step = 0; killed; step++) {
@@ -171,6 +173,7 @@ class InstallFaultsTest {
     }
 
     @Test
+    @Tag("slow")
     void aKilledFirstInstallationCanBeRepeated() throws Exception {
         boolean killed = true;
         for (int step = 0; killed; step++) {

@@ -12,10 +12,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Counts the work of {@code render} as the bytes that it allocates, which no other process can change. */
+@Tag("slow")
 class ManyPortsTest {
     @TempDir
     private Path directory;
