@@ -1,0 +1,1 @@
+<server><adminObject jndiName="lp/Orders"><properties.backstop maximumSessions="5"/></adminObject></server>
