@@ -3,10 +3,16 @@ package io.github.backstop.migration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.apache.commons.io.FileUtils;
+import org.apache.commons.io.file.PathUtils;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -84,16 +90,25 @@ class SecondRunTest {
         assertThat(server.resolve("earlier-1/payara.sh")).exists();
     }
 
+    /** 0.14.0 wrote the fixture for this cell, with the .checksums.json by which it told edits. Never change it. */
     @Test
-    void theOutputOfARelease0140GetsItsDescriptionAndKeepsItsFiles() throws IOException {
-        Files.writeString(server.resolve("payara.sh"), "old");
-        Files.writeString(server.resolve(".checksums.json"),
-                "{\"payara.sh\": \"cba06b5736faf67e54b07b561eae94395e774c517a7d910a54369e1263ccfbd4\"}");
+    void theOutputOfARelease0140GetsItsDescriptionAndKeepsEachFile() throws IOException {
+        PathUtils.copyDirectory(Path.of("src/test/resources/released/0.14.0/n1.s1"), server);
+        Files.writeString(server.resolve("payara.sh"), "# edited\n", StandardOpenOption.APPEND);
+        Files.writeString(server.resolve("secrets.env"), "OPERATOR_PASSWORD='mine'\n");
+        Map<Path, String> before = new TreeMap<>();
+        for (File file : FileUtils.listFiles(server.toFile(), null, true)) {
+            before.put(server.relativize(file.toPath()), Files.readString(file.toPath()));
+        }
 
         assertThat(cell.runAgain(cell.profile).exit()).isZero();
 
         assertThat(cell.written("backstop.yaml")).contains("ClaimsPort");
-        assertThat(cell.written("payara.sh")).contains("asadmin");
-        assertThat(server.resolve("earlier-1/payara.sh")).hasContent("old");
+        assertThat(cell.written("payara.sh")).contains("asadmin").doesNotContain("# edited");
+        assertThat(server.resolve("secrets.env")).hasContent("OPERATOR_PASSWORD='mine'\n");
+        assertThat(before).containsKey(Path.of(".checksums.json")).allSatisfy((name, text) -> {
+            Path aside = server.resolve("earlier-1").resolve(name);
+            assertThat(Files.exists(aside) ? aside : server.resolve(name)).hasContent(text);
+        });
     }
 }

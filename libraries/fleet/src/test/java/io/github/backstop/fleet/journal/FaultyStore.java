@@ -84,6 +84,11 @@ final class FaultyStore implements Store {
     }
 
     @Override
+    public void tune(Connection connection) throws SQLException {
+        real.tune(connection);
+    }
+
+    @Override
     public void compact() throws SQLException {
         real.compact();
     }

@@ -50,6 +50,18 @@ class ReleasedJournalFileTest {
         }
     }
 
+    /** Release 0.15.0 reserves 10,000 ids at a time, and was killed with most of them unused. */
+    @Test
+    void theIdsGoOnBehindThoseThatWereReserved() throws IOException {
+        try (TestConsole console = deployOn("0.15.0/killed.mv.db.gz")) {
+            console.ports.event("LP.ORDERS", "BSTP0001I", "started");
+
+            assertThat(console.texts()).hasSize(FAILURES + 1).startsWith("started");
+            assertThat(console.journal.history(HistoryQuery.latest(1)).get(0).id()).isGreaterThan(10_000);
+            assertHasTheFailures(console);
+        }
+    }
+
     /**
      * Release 0.12.0 had begun to reuse this file's space, and was killed after it had committed 32 actions. An open
      * transaction had deleted five failures and changed five. That release itself finds only 31 of the actions.

@@ -30,7 +30,8 @@ class ReleasedRecordTest {
     private Path directory;
 
     private static void restore(String kind, Path server) throws IOException {
-        PathUtils.copyDirectory(FIXTURES.resolve(kind).resolve(RECORD), Files.createDirectories(server.resolve(RECORD)));
+        Path record = Files.createDirectories(server.resolve(RECORD));
+        PathUtils.copyDirectory(FIXTURES.resolve(kind).resolve(RECORD), record);
     }
 
     @ParameterizedTest
@@ -57,7 +58,8 @@ class ReleasedRecordTest {
     /** Only Liberty's record has files that look like its configuration. */
     @Test
     void libertysOwnConfigurationCountsAndNotTheRecordsCopy() throws Exception {
-        Files.createFile(Files.createDirectory(directory.resolve("bin")).resolve("server")).toFile().setExecutable(true);
+        Path program = Files.createFile(Files.createDirectory(directory.resolve("bin")).resolve("server"));
+        assertThat(program.toFile().setExecutable(true)).isTrue();
         Path server = directory.resolve("usr/servers/shop");
         restore("liberty", server);
         Files.writeString(server.resolve("server.xml"),

@@ -1,0 +1,24 @@
+<glassfish-ejb-jar>
+  <enterprise-beans>
+    <ejb>
+      <ejb-name>ClaimBean</ejb-name>
+      <mdb-resource-adapter>
+        <resource-adapter-mid>backstop</resource-adapter-mid>
+        <activation-config>
+          <activation-config-property>
+            <activation-config-property-name>listenerPort</activation-config-property-name>
+            <activation-config-property-value>ClaimsPort</activation-config-property-value>
+          </activation-config-property>
+          <activation-config-property>
+            <activation-config-property-name>queueName</activation-config-property-name>
+            <activation-config-property-value>CLAIMS.IN</activation-config-property-value>
+          </activation-config-property>
+          <activation-config-property>
+            <activation-config-property-name>listenerPortJndi</activation-config-property-name>
+            <activation-config-property-value>lp/ClaimsPort</activation-config-property-value>
+          </activation-config-property>
+        </activation-config>
+      </mdb-resource-adapter>
+    </ejb>
+  </enterprise-beans>
+</glassfish-ejb-jar>
