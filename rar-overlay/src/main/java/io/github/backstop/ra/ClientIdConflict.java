@@ -21,7 +21,7 @@ final class ClientIdConflict {
         String used = config.connection().clientId();
         if (!own.equals(used)) {
             throw InvalidPropertyException.because(AdapterProperties.CLIENT_ID.name(), own, "the bean's connection "
-                    + "factory has clientId=" + used + ", under which its port subscribes; remove clientId from the "
+                    + "factory has clientId=" + used + ", under which its port subscribes. Remove clientId from the "
                     + "bean, which keeps that subscription and its waiting publications");
         }
     }

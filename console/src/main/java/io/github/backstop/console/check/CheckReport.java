@@ -51,7 +51,7 @@ public record CheckReport(
             @Schema(description = "The remedy, with each command apart.") List<Remedy.Step> steps) {
 
         String textWithCause() {
-            return cause.isEmpty() ? text : text + "; cause: " + cause;
+            return cause.isEmpty() ? text : text + ". Cause: " + cause;
         }
     }
 

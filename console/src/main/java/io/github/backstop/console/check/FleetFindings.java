@@ -34,7 +34,7 @@ final class FleetFindings {
         long servers = all.stream().filter(other -> other.id().equals(own.id())).count();
         return servers < 2 ? Optional.empty() : Optional.of(Rule.SHARED_NODE_ID.of(ServerFindings.SERVER, servers
                 + " servers have the node id " + own.id() + ", so the recovery of one can roll back the prepared "
-                + "transactions of another; change it while no transaction is in doubt", own.remedy()));
+                + "transactions of another. Change it while no transaction is in doubt", own.remedy()));
     }
 
     /** @param settings those of one port in force, by server */
@@ -45,7 +45,7 @@ final class FleetFindings {
                         .computeIfAbsent(one.getValue(), value -> new TreeSet<>()).add(server.name())));
         String differences = serversByValue.entrySet().stream().filter(setting -> setting.getValue().size() > 1)
                 .map(setting -> setting.getKey() + " is " + where(setting.getValue()))
-                .collect(Collectors.joining("; "));
+                .collect(Collectors.joining(". "));
         return differences.isEmpty() ? Optional.empty() : Optional.of(Rule.SETTINGS_DIFFER.of("port " + port,
                 "what becomes of a failing message depends on the server that gets it: " + differences,
                 "give all servers the same settings, then apply them to the port"));

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.console.check;
 
+import io.github.backstop.common.log.Sentences;
 import io.github.backstop.common.privacy.Sentence;
 import io.github.backstop.fleet.member.Diagnoses;
 import io.github.backstop.fleet.member.Diagnosis;
@@ -54,11 +55,11 @@ final class RunningFindings {
 
     /** @param quotes whether the cause is an exception or a bean's reason, and not Backstop's own words */
     private static Finding finding(Rule rule, String subject, String start, Diagnosis diagnosis, boolean quotes) {
-        String text = start + diagnosis.problem() + "; " + diagnosis.outlook();
+        String text = Sentences.join(start + diagnosis.problem(), diagnosis.outlook());
         if (quotes || diagnosis.cause().isEmpty()) {
             return rule.of(subject, text, diagnosis.fix()).because(diagnosis.cause());
         }
-        return rule.of(subject, text + "; " + diagnosis.cause(), diagnosis.fix());
+        return rule.of(subject, text + ". Cause: " + diagnosis.cause(), diagnosis.fix());
     }
 
     static List<Finding> ofFleet(Fleet fleet, FleetView view, boolean wholeFleet) {
@@ -77,7 +78,7 @@ final class RunningFindings {
         Sentence journal = fleet.journalProblem();
         if (!journal.plain().isEmpty()) {
             found.add(Rule.JOURNAL_UNAVAILABLE.of("journal", "the causes and origins of failed messages are not "
-                    + "recorded. " + journal.plain(), "remove that cause; the journal then opens by itself")
+                    + "recorded. " + journal.plain(), "remove that cause. The journal then opens by itself")
                     .because(journal.quote()));
         }
         found.add(Finding.unchecked("applications", "what a bean does outside its transaction, such as a REST call, "

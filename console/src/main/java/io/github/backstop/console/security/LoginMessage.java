@@ -10,7 +10,8 @@ final class LoginMessage {
             "console: cannot use the identity provider %s: %s. Single sign-on fails meanwhile. Check the provider, the "
                     + "network and the backstop.login.oidc settings");
     static final LogMessage ROLES_FILE_BROKEN = LogMessage.ofConsole("BSTP2702W",
-            "console: the roles file %s gives nobody a role until it is fixed: %s");
+            "console: the roles file %s cannot be used: %s. It gives nobody a role. Fix the file, which needs no "
+                    + "restart");
     static final LogMessage NO_REFRESH_TOKEN = LogMessage.ofConsole("BSTP2703W",
             "console: the identity provider gave %s no refresh token, so the login ends at its first check. Allow "
                     + "refresh tokens, or add offline_access to backstop.login.oidc.scopes");
@@ -18,7 +19,8 @@ final class LoginMessage {
             "console: the server's realm cannot look %s up by name, so removing that user will not end this login, "
                     + "which lasts up to %d s; backstop.login.passwordLoginSeconds shortens that");
     static final LogMessage REALM_UNAVAILABLE = LogMessage.ofConsole("BSTP2706W",
-            "console: cannot check for removed users in %s: %s. Make that realm reachable");
+            "console: cannot check for removed users in %s: %s. Their logins go on meanwhile. Make that realm "
+                    + "reachable");
     static final LogMessage CONSOLE_CLOSED = LogMessage.ofConsole("BSTP2790W",
             "console: closed and not ready until the setting is fixed and the server restarted: %s");
     static final LogMessage UNKNOWN_VARIABLE = LogMessage.ofConsole("BSTP2791W",

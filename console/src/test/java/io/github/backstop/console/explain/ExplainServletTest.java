@@ -125,7 +125,7 @@ class ExplainServletTest {
     @Test
     void recommendsOneRemedyAndUnfoldsWhatWasTyped() throws Exception {
         assertThat(explainWithTheRealRules(Map.of("maximumRetries", "3", "backoutQueueReason", "2030")))
-                .containsSubsequence("as an outage can.",
+                .containsSubsequence("and so can an outage.",
                         "Fix:", ">set profile=production in place of maximumRetries<", "Other fixes",
                         "<details open", "value=\"2030\"", "selected>2030");
     }

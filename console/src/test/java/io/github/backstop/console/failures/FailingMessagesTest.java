@@ -53,7 +53,7 @@ class FailingMessagesTest extends WatchedOrders {
         assertThat(chat.events()).containsExactly(FIRING);
         assertThat(List.of(chat.accepted.get(0).getString("text"), Scrapes.health(console.fleet), console.overview(),
                 console.page(PORT), command("fleet"), console.send("GET /check"))).allSatisfy(view ->
-                assertThat(view).contains("30 messages keep failing", "; the earliest move is at"));
+                assertThat(view).contains("30 messages keep failing", ". The earliest move is at"));
 
         assertThat(console.overview()).contains("IOException: no exchange rate");
         assertThat(chat.accepted.get(0).getString("reason")).startsWith("java.io.IOException at ");

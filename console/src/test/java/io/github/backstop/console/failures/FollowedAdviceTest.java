@@ -132,7 +132,7 @@ class FollowedAdviceTest extends WatchedOrders {
         assertThat(port.getStatus().get("fault")).as("the connection is sound").isEmpty();
 
         queueManager.mqsc("ALTER QLOCAL(REPLIES) MAXDEPTH(10)");
-        if (text.contains("then start the port")) {
+        if (text.contains("Then start the port")) {
             port.start();
         }
         awaitCommits(messages);
@@ -194,7 +194,7 @@ class FollowedAdviceTest extends WatchedOrders {
     @CsvSource(delimiter = '|', textBlock = """
             DELETE QLOCAL(BOQ)              | 2085 | Define backout queue BOQ
             ALTER QLOCAL(BOQ) MAXMSGL(100)  | 2030 | Raise MAXMSGL of backout queue BOQ
-            ALTER QLOCAL(BOQ) PUT(DISABLED) | 2051 | PUT(ENABLED) on backout queue BOQ; for an alias
+            ALTER QLOCAL(BOQ) PUT(DISABLED) | 2051 | PUT(ENABLED) on backout queue BOQ. For an alias
             ''                              | 2035 | PUT,PASSALL on backout queue BOQ
             """)
     void ibmsClientStopsOverARefusedMove(String fault, int reason, String advice) throws Exception {
@@ -204,12 +204,12 @@ class FollowedAdviceTest extends WatchedOrders {
         }
         deploy("maximumRetries=5", "bad order ".repeat(20));
 
-        assertThat(notification("stopped")).contains("backout queue BOQ refused the message", reason + ")", advice)
+        assertThat(notification("stopped")).contains("Backout queue BOQ refused the message", reason + ")", advice)
                 .doesNotContain("before");
 
         port.start();
         passUntil(() -> port.getStops().get("NO_PLACE_FOR_MESSAGE") == 2 && port.getState().equals("STOPPED"));
-        assertThat(command("show", PORT)).contains("before the latest start, backout queue BOQ refused", advice);
+        assertThat(command("show", PORT)).contains("Before the latest start, backout queue BOQ refused", advice);
 
         queueManager.faults().healAll();
         queueManager.mqsc("DEFINE QLOCAL(BOQ) REPLACE");
@@ -223,7 +223,7 @@ class FollowedAdviceTest extends WatchedOrders {
         queueManager.mqsc("DEFINE QALIAS(ORDERS.AL) TARGET(ORDERS)\nALTER QLOCAL(ORDERS) GET(DISABLED)");
         deploy(ORDERED + " queueName=ORDERS.AL", "good");
 
-        assertThat(notification("paused")).contains("on queue ORDERS.AL; for an alias, also on its target");
+        assertThat(notification("paused")).contains("on queue ORDERS.AL. For an alias, also set it on its target");
 
         queueManager.mqsc("ALTER QLOCAL(ORDERS) GET(ENABLED)");
         awaitCommits(1);
@@ -240,7 +240,7 @@ class FollowedAdviceTest extends WatchedOrders {
         }
         pass(180);
         assertThat(console.page(PORT)).contains("Fix what makes every delivery fail, and do not move messages");
-        assertThat(console.page(PORT)).doesNotContain("let the others pass", "the earliest move is", "Moved to")
+        assertThat(console.page(PORT)).doesNotContain("let the others pass", "The earliest move is", "Moved to")
                 .contains("would be moved to BOQ");
 
         fixed = true;

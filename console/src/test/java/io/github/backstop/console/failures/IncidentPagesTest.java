@@ -53,7 +53,7 @@ class IncidentPagesTest extends WatchedOrders {
         start("recoveryRetries=0", Condition.STOPPED);
         object.setQueueName("ORDERS");
         assertThat(console.page(PORT)).contains("Saved; restart the application")
-                .doesNotContain("invalid", "then start the port");
+                .doesNotContain("invalid", "Then start the port");
         assertThat(console.text("/check")).contains("NOTE SETTINGS_PENDING").doesNotContainIgnoringCase("invalid");
 
         port.start();

@@ -183,7 +183,7 @@ class IncidentTextsTest extends WatchedOrders {
                 .replaceAll("ID:\\p{XDigit}{48}", "ID").replaceAll("127.0.0.1(\\(\\d+\\)|:\\d+)", "ADDRESS")
                 .replaceAll("(?m)(?<=MQRC_\\w{1,40} \\d{4}) \\(\\S+Exception .* at .*", " (CLASS at FRAME)")
                 .replaceAll("(?m)(?<=2538)\\)?: AMQ.*", " ...").replaceAll("JMSWMQ\\d+.*\\(", "... ")
-                .replaceAll("attempt \\d+ follows after \\d+ s", "attempt N follows after N s");
+                .replaceAll("\\d+([ a-z]* follows after) \\d+ s", "N$1 N s");
     }
 
     private String show() throws Exception {

@@ -50,9 +50,9 @@ class PageForecastTest extends WatchedOrders {
         boolean stays = message.equals("stays on the queue");
         awaitPage("<dt>Maximum retries</dt><dd>" + (retries < 0 ? "No limit" : retries),
                 "<dt>BOTHRESH</dt><dd>" + threshold, switch (itsPort) {
-                    case "stops" -> "The port stops" + after + " (Maximum retries); the message "
+                    case "stops" -> "The port stops" + after + " (Maximum retries). The message "
                             + (stays ? "stays on ORDERS." : "is moved to BOQ at the next start.");
-                    case "goes on" -> "The message would be moved to BOQ" + after + " (BOTHRESH); the port goes on.";
+                    case "goes on" -> "The message would be moved to BOQ" + after + " (BOTHRESH). The port goes on.";
                     default -> "The message would be delivered again for ever, and stay on ORDERS.";
                 });
 
@@ -81,8 +81,8 @@ class PageForecastTest extends WatchedOrders {
         start("BOTHRESH(" + threshold + ")", "retryFor=120 " + settings);
         awaitPage("<dt>Retry time</dt><dd>2 minutes<", "<dt>Order</dt><dd>" + (ordered ? "Kept" : "Not kept"),
                 "The message would be moved to BOQ after failing for 2 minutes (retryFor)"
-                        + (ordered ? ", unless the next one fails too; the messages behind it wait until then."
-                                : "; other messages pass it meanwhile."));
+                        + (ordered ? ", unless the next one fails too. The messages behind it wait until then."
+                                : ". Other messages pass it meanwhile."));
         Instant due = time.clock().instant().plusSeconds(120);
 
         send("poison", "good");

@@ -48,8 +48,8 @@ class SetUpMistakesTest extends Incident {
 
         await().untilAsserted(() -> assertThat(withoutAClick(console.overview()))
                 .containsIgnoringCase("4 ports, all " + state).contains("nothing answers at", "has no channel NO.SUCH",
-                        "is not QM2 (MQRC_Q_MGR_NAME_ERROR 2058); correct queueManager",
-                        "queue ODRERS does not exist (MQRC_UNKNOWN_OBJECT_NAME 2085); define the queue")
+                        "is not QM2 (MQRC_Q_MGR_NAME_ERROR 2058). Correct queueManager",
+                        "queue ODRERS does not exist (MQRC_UNKNOWN_OBJECT_NAME 2085). Define the queue")
                 .doesNotContain("JMSWMQ", "unreachable"));
         assertThat(withoutAClick(console.page("LP.ODRERS"))).contains("does not exist (MQRC_UNKNOWN_OBJECT_NAME")
                 .doesNotContain("JMSWMQ", "queue:///ODRERS");
@@ -62,7 +62,7 @@ class SetUpMistakesTest extends Incident {
         ListenerPortMXBean port = startedPort("ORDERS", 5);
 
         await().untilAsserted(() -> assertThat(console.overview())
-                .contains("Backout queue LATER does not exist on QM1; DEFINE QLOCAL", "badge warn\">Started"));
+                .contains("Backout queue LATER does not exist on QM1. DEFINE QLOCAL", "badge warn\">Started"));
         assertThat(console.page("LP.ORDERS")).contains("Backout queue LATER does not exist",
                 "<code>DEFINE QLOCAL('LATER')</code>");
         assertThat(port.getStatus().get("traits")).contains("BACKOUT_QUEUE_MISSING");

@@ -97,7 +97,7 @@ class SubscriberTest extends WatchedOrders {
         queueManager.recorder().start();
 
         await().untilAsserted(() -> assertThat(figures()).containsExactly(0L, 1L));
-        assertThat(console.page(PORT)).contains("moved to BOQ after 2 deliveries (BOTHRESH); the port goes on.");
+        assertThat(console.page(PORT)).contains("moved to BOQ after 2 deliveries (BOTHRESH). The port goes on.");
         passUntil(() -> chat.events().contains("backed_out firing BOQ on QM1"));
         resend(first("BACKOUT"));
 

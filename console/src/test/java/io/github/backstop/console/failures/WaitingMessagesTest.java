@@ -174,7 +174,7 @@ class WaitingMessagesTest extends Incident {
         String id = waiting(true, 1, "hopeless 1", "order 2").get(0);
 
         await().untilAsserted(() -> assertThat(List.of(console.page(PORT), console.send("GET /ports/" + PORT)))
-                .allSatisfy(text -> assertThat(text).contains("the cause is probably the message", id,
+                .allSatisfy(text -> assertThat(text).contains("The cause is probably the message", id,
                         "poisonExceptions=java.lang.NumberFormatException").doesNotContain("by hand")));
         assertThat(console.page(PORT)).containsSubsequence("id=\"trouble\"", "port/message?", ">Move<",
                 "id=\"retrying\"");

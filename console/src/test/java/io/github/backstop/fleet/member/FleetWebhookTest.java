@@ -189,7 +189,7 @@ class FleetWebhookTest {
         assertThat(chat.accepted).extracting(body -> body.getInt("messages")).containsExactly(2, 30, 20, 0);
         assertThat(chat.accepted.get(1).getString("text"))
                 .startsWith("Port orders")
-                .contains(": 30 messages keep failing. ", "; the earliest move is at 2026-01-02 03:19:02 UTC.");
+                .contains(": 30 messages keep failing. ", ". The earliest move is at 2026-01-02 03:19:02 UTC.");
     }
 
     @Test

@@ -135,7 +135,7 @@ class RecoveryTablesTest {
                 FleetPort port = await().until(() -> other.fleet.view().ports().get(0),
                         read -> read.worst().condition().kind() == Condition.RETRYING);
                 assertThat(Diagnoses.of(port, port.worst()).text()).contains("is full (MQRC_Q_FULL 2053)",
-                        "to BOQ after 2 minutes only if a later one succeeds", "raise its MAXDEPTH; do not move");
+                        "to BOQ after 2 minutes only if a later one succeeds", "raise its MAXDEPTH. Do not move");
                 assertThat(FactsColumn.write(port.worst().condition().details().facts())).contains(facts.split("&"));
             }
         }

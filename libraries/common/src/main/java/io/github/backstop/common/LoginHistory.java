@@ -27,7 +27,7 @@ public final class LoginHistory {
     /** IBM MQ delays a refusal by FAILDLAY, at most 60 s. An address that takes longer is silent, not refusing. */
     public static final Duration SLOWEST_REFUSAL = Duration.ofSeconds(70);
     /** Why a login was not sent. It follows the name of whoever refused. */
-    public static final String PAUSED = "refused this login; to keep the account from being locked, it is tried again "
+    public static final String PAUSED = "refused this login. To keep the account from being locked, it is tried again "
             + "only once a minute, or when a port is started";
     private static final int REFUSALS_BEFORE_PAUSE = 2;
 

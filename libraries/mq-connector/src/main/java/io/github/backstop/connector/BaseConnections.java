@@ -97,7 +97,7 @@ final class BaseConnections implements Client<MQQueueManager, MQException> {
         if (unsent) { // the connection would work as the JVM's user
             discard(manager);
             throw new ConnectFailure(CMQC.MQRC_CSP_ERROR, "IBM's classes for Java did not send the token of "
-                    + "tokenFile; with ccdtURL, the table must be JSON and its entries must have no security exit");
+                    + "tokenFile. With ccdtURL, the table must be JSON and its entries must have no security exit");
         }
         return manager;
     }

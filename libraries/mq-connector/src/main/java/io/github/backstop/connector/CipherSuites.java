@@ -34,7 +34,7 @@ final class CipherSuites {
     /** Returns the refusal of a name with which IBM's client can never connect. */
     static InvalidPropertyException unusable(String name) {
         return InvalidPropertyException.because(SecurityProperties.CIPHER_SUITE.name(), name, "IBM's client cannot use "
-                + "it on this JVM (reason 2400); name a Java cipher suite that matches the channel's SSLCIPH, such as "
+                + "it on this JVM (reason 2400). Name a Java cipher suite that matches the channel's SSLCIPH, such as "
                 + "TLS_AES_256_GCM_SHA384, and that neither jdk.tls.disabledAlgorithms nor sslFipsRequired excludes");
     }
 

@@ -55,7 +55,7 @@ public final class ConnectFailure extends MQException {
 
     static ConnectFailure wrongQueueManager(String wanted, String reached) {
         return new ConnectFailure(CMQC.MQRC_Q_MGR_NOT_AVAILABLE, "queue manager " + wanted
-                + " is not available; the connection reached " + reached);
+                + " is not available. The connection reached " + reached);
     }
 
     /** Returns a replacement for an exception of the client that hides its cause or may quote a secret. */
@@ -65,7 +65,7 @@ public final class ConnectFailure extends MQException {
         if (route instanceof Route.Bindings && (reason == CMQC.MQRC_MODULE_NOT_FOUND
                 || causes.stream().anyMatch(UnsatisfiedLinkError.class::isInstance))) {
             return Optional.of(new ConnectFailure(CMQC.MQRC_MODULE_NOT_FOUND, "bindings mode needs IBM's native "
-                    + "library mqjbnd, which cannot be loaded; add its directory to java.library.path, or set "
+                    + "library mqjbnd, which cannot be loaded. Add its directory to java.library.path, or set "
                     + "transportType=CLIENT"));
         }
         if (route instanceof Route.Table table) {

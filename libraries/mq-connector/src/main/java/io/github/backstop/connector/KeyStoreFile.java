@@ -152,7 +152,7 @@ record KeyStoreFile(String property, String path, String password, String type) 
 
     private InvalidPropertyException unusable(Sentence reason) {
         return InvalidPropertyException.because(property, path,
-                reason.between("the store cannot be used (", "); check the file and " + property + "Password"));
+                reason.between("the store cannot be used (", "). Check the file and " + property + "Password"));
     }
 
     @Override

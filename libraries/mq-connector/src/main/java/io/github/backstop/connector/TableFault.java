@@ -22,15 +22,15 @@ final class TableFault {
     /** The result may quote the table's URL with its credentials. */
     static String describe(int reason, Route.Table table, Throwable thrown) {
         if (reason == CMQC.MQRC_CERT_LABEL_NOT_ALLOWED) {
-            return "the entry's certificateLabel was refused; remove it, and choose the client's certificate with "
+            return "the entry's certificateLabel was refused. Remove it, and choose the client's certificate with "
                     + "sslKeyAlias";
         }
         String causes = LinkedCauses.describe(thrown).replace(table.forClient().toString(), table.url().toString());
         if (causes.startsWith(JSON_FORMAT_ERROR) && hasByteOrderMark(table.url())) {
-            return causes + "; the file starts with a byte order mark: save it as UTF-8 without one";
+            return causes + ". The file starts with a byte order mark: save it as UTF-8 without one";
         }
         if (causes.isEmpty() && reason == CMQC.MQRC_CLIENT_CONN_ERROR) {
-            return ChannelTableCheck.queueManagers(table).map(names -> "no entry matches queueManager; the table has "
+            return ChannelTableCheck.queueManagers(table).map(names -> "no entry matches queueManager. The table has "
                     + (names.isEmpty() ? "no client-connection channel" : "entries for " + String.join(", ", names)))
                     .orElseGet(() -> ConnectFailure.root(thrown));
         }

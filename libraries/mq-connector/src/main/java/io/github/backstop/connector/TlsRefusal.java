@@ -15,7 +15,7 @@ import java.util.Optional;
  */
 public record TlsRefusal(Kind kind, String problem) {
     private static final String EFFECT = ", so a host with any public certificate could get the login and the messages";
-    private static final String FIX = "; set sslPeerName to the queue manager's name, such as CN=QM1, or set "
+    private static final String FIX = ". Set sslPeerName to the queue manager's name, such as CN=QM1, or set "
             + "sslTrustStore to a store with only your own authority";
 
     /** What is missing, and where. */
@@ -94,9 +94,9 @@ public record TlsRefusal(Kind kind, String problem) {
     private String fix(ConnectionConfig config) {
         String orStore = ", such as CN=QM1, or use a trust store with only your own authority";
         return switch (kind) {
-            case PEER_NAME -> "; set sslPeerName to the queue manager's name" + orStore;
-            case PEER_NAME_OF_ENTRY -> "; set the entry's certificatePeerName (SSLPEER)" + orStore;
-            case CIPHER_OF_ENTRY -> "; give it one, or remove " + String.join(", ", config.securityProperties());
+            case PEER_NAME -> ". Set sslPeerName to the queue manager's name" + orStore;
+            case PEER_NAME_OF_ENTRY -> ". Set the entry's certificatePeerName (SSLPEER)" + orStore;
+            case CIPHER_OF_ENTRY -> ". Give it one, or remove " + String.join(", ", config.securityProperties());
         };
     }
 }

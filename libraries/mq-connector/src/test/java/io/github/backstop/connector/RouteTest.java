@@ -45,14 +45,14 @@ class RouteTest {
 
             api.connect(Map.of("connectionNameList", address(first) + "," + address(second)), id);
             assertThatThrownBy(() -> api.connect(Map.of("connectionNameList", address(first)), id))
-                    .hasMessageContaining(id + " is not available; the connection reached QM1_");
+                    .hasMessageContaining(id + " is not available. The connection reached QM1_");
         }
     }
 
     @ParameterizedTest
     @EnumSource
     void namesTheMissingNativeLibraryOrFallsBackToTcp(ClientApi api) throws Exception {
-        assertThat(api.failure(Map.of("transportType", "BINDINGS"))).contains("add its directory to java.library.path");
+        assertThat(api.failure(Map.of("transportType", "BINDINGS"))).contains("Add its directory to java.library.path");
         api.connect(Map.of("transportType", "BINDINGS_THEN_CLIENT", "connectionNameList", address(first)));
     }
 

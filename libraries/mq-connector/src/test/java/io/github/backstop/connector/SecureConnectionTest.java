@@ -78,7 +78,7 @@ class SecureConnectionTest {
             password=sesame2                       | 2035
             sslKeyStore=missing.p12                | NoSuchFileException
             sslKeyStore=trust.p12                  | it contains no private key
-            sslKeyStorePassword=sesame2            | check the file and sslKeyStorePassword
+            sslKeyStorePassword=sesame2            | Check the file and sslKeyStorePassword
             sslTrustStorePassword=                 | no readable certificate
             sslKeyAlias=nobody                     | [app]
             securityExit=no.such.Exit              | no.such.Exit

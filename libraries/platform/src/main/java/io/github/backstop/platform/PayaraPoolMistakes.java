@@ -26,7 +26,7 @@ final class PayaraPoolMistakes {
             + "|dataStructureParameters|jdbc30DataSource|dynamic-reconfiguration-wait-timeout-in-seconds"
             + "|prefer-validate-over-recreate|statement-cache-type|number-of-top-queries-to-report"
             + "|time-to-keep-queries-in-minutes", Pattern.CASE_INSENSITIVE);
-    private static final String CORRECT = "correct the pool's properties; see libraries/jdbc/README.md";
+    private static final String CORRECT = "correct the pool's properties. See libraries/jdbc/README.md";
 
     private PayaraPoolMistakes() { }
 

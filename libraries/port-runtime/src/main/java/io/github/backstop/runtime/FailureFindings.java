@@ -49,7 +49,7 @@ public final class FailureFindings {
     private static Finding ofFailure(String subject, ListenerPort port, PortSnapshot now, FailureCause cause) {
         if (CommitFailure.PREPARE_REFUSED.is(cause)) {
             return Rule.NOTHING_COMMITS.of(subject, NOTHING + "its commits fail",
-                    REMEDY + "; PostgreSQL needs max_prepared_transactions above 0");
+                    REMEDY + ". PostgreSQL needs max_prepared_transactions above 0");
         } else if (isPastOutage(port, now)) {
             return Rule.MESSAGES_FAIL.of(subject, NOTHING + "has resumed after an outage",
                     "check again once this server has processed a good message");
@@ -82,7 +82,7 @@ public final class FailureFindings {
             return Optional.empty();
         }
         return Optional.of(Rule.NOTHING_COMMITS.of(subject, NOTHING + "messages " + (depths.isEmpty() ? "may " : "")
-                + "wait behind its first, which has failed", REMEDY + "; move the first message only if it can never "
+                + "wait behind its first, which has failed", REMEDY + ". Move the first message only if it can never "
                 + "succeed"));
     }
 

@@ -82,7 +82,7 @@ final class FirstStart {
             log.write(PortMessage.STATE_NOT_READ, guarded.identity.name(), memory, StateMemory.explain(e));
             // This owner raises an alert and is never saved, so the file stays until somebody decides.
             return Optional.of(new LeftState(StoppedBy.CONFIGURATION, guarded.now(), "its saved state in " + memory
-                    + " may have been a stop, but " + e.getMessage() + "; starting the port discards the file"));
+                    + " may have been a stop, but " + e.getMessage() + ". Starting the port discards the file"));
         }
     }
 

@@ -77,7 +77,7 @@ final class HalfOpenMode {
 
     void probeFailed(FailedDelivery failure) {
         consumer.beginStop(stoppedBy == StoppedBy.SEQUENTIAL_FAILURES ? stoppedBy : StoppedBy.POISON,
-                EventText.last(failure).between("the trial message failed too, as delivery "
+                EventText.last(failure).between("the message that it tried failed too, as delivery "
                         + failure.deliveryCount() + " ", ""), Optional.of(failure));
     }
 

@@ -194,7 +194,7 @@ public final class PortHealth {
     public void failedBeforeBean(Delivery delivery, String messageId, Throwable thrown) {
         FailureCause cause = FailureCause.of(thrown); // its text could quote the message
         String problem = "Backstop failed before the bean got message " + messageId + ", which stays on its queue: "
-                + cause.exceptionClass() + " at " + cause.stackTop() + "; report this fault";
+                + cause.exceptionClass() + " at " + cause.stackTop() + ". Report this fault";
         if (delivery.activation.isCurrent()) {
             delivery.activation.consumerFailed(problem);
             ownFault = problem;
@@ -268,7 +268,7 @@ public final class PortHealth {
         }
         return guarded.read(() -> consumer.isStartUnderWay() && guarded.state() instanceof PortState.Stopped stopped
                 && stopped.by() != null
-                ? stopped.why().between("it is being started and is still connecting; it was stopped because: ", "")
+                ? stopped.why().between("it is being started and is still connecting. It was stopped because: ", "")
                 : state().sentence());
     }
 

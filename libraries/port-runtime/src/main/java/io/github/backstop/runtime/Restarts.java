@@ -65,7 +65,7 @@ final class Restarts {
 
     /** Returns what operators read behind the cause of such a stop; empty if no restart follows. */
     String announce(StoppedBy by) {
-        return follows(by) ? "; the port tries again by itself every "
+        return follows(by) ? ". The port tries again by itself every "
                 + guarded.settings().recoveryInterval().toSeconds() + " s" : "";
     }
 

@@ -53,7 +53,7 @@ class RecoveryWatchTest {
 
         assertThat(List.of(idle.port.health(), busy.port.health())).allSatisfy(health -> {
             assertThat(health.condition()).isEqualTo("PROBLEM");
-            assertThat(health.problem()).contains(text, "restart the server");
+            assertThat(health.problem()).contains(text).containsIgnoringCase("restart the server");
         });
         assertThat(RecoveryFindings.of(jmx, List.of())).singleElement().satisfies(finding -> {
             assertThat(finding.severity()).isEqualTo(Finding.Severity.ERROR);

@@ -28,7 +28,7 @@ class RestartsTest {
             fixture.port.noPlaceForMessage(Sentence.of("2053"));
             pass(fixture, 4);
             assertThat(fixture.port.state().stoppedBy()).isEqualTo(StoppedBy.NO_PLACE_FOR_MESSAGE);
-            assertThat(fixture.port.state().reason()).isEqualTo("2053; the port tries again by itself every 5 s");
+            assertThat(fixture.port.state().reason()).isEqualTo("2053. The port tries again by itself every 5 s");
             pass(fixture, 1);
             assertThat(fixture.port.state().kind()).isEqualTo(Kind.STARTED);
         }

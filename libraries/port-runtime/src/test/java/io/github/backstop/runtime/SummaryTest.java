@@ -28,7 +28,7 @@ class SummaryTest {
             retryFor=60                                     | In an outage the port waits and moves nothing.
             maximumRetries=3 outageDetection=true           | In an outage the port pauses and moves nothing.
             maximumRetries=2 BOTHRESH=4 halfOpenAfter=5     | is moved to BOQ after 4 deliveries.
-            maximumRetries=2 halfOpenAfter=5                | again after 5 seconds (halfOpenAfter); the message stays
+            maximumRetries=2 halfOpenAfter=5                | again after 5 seconds (halfOpenAfter). The message stays
             maximumRetries=3 BOTHRESH=3 maximumSessions=5   | is moved to BOQ at once or at the next start.
             maximumRetries=2 BOTHRESH=3 maximumSessions=5   | or is moved to BOQ if other sessions take it to 3
             """)
@@ -39,7 +39,7 @@ class SummaryTest {
     @Test
     void aSubscriberWithBothreshIsNotPromisedThatAnOutageMovesNothing() {
         assertThat(explain("subscription=DURABLE profile=production BOTHRESH=3").outcome())
-                .endsWith("its attempts count towards any BOTHRESH.");
+                .endsWith("whether that is over count towards any BOTHRESH.");
     }
 
     /** The real port says whether it opens again once the message has reached the threshold. */

@@ -116,7 +116,7 @@ class DecisionFilesTest {
         Files.writeString(directory.resolve(NAME.replace(".commit", ".rollback")), FORMAT_1);
 
         assertThat(new DecisionFiles(directory).load()).containsExactly(DECISION);
-        assertThat(log.lines()).singleElement().asString().contains("BSTP2814E", "do not roll it back");
+        assertThat(log.lines()).singleElement().asString().contains("BSTP2814E", "Do not roll it back");
     }
 
     private void assertDamaged(String cause) {

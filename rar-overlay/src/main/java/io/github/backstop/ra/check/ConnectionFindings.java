@@ -72,7 +72,7 @@ public final class ConnectionFindings {
         }
         return all.stream().filter(certificate -> certificate.needsRenewal(now)).map(certificate ->
                 (certificate.isValid(now) ? Rule.CERTIFICATE_EXPIRING : Rule.CERTIFICATE_NOT_VALID).of(subject,
-                        certificate.describe(now) + "; without a valid one, open connections go on, but the queue "
+                        certificate.describe(now) + ". Without a valid one, open connections go on, but the queue "
                                 + "manager can refuse each new one", certificate.remedy(now))).toList();
     }
 

@@ -41,7 +41,7 @@ public record CopiedValues(String bean, ActivationConfig config, Map<String, Str
             if (isOverridden(property, connection)) {
                 throw InvalidPropertyException.because(property.name(),
                         property.show(config.given(property).orElseThrow()), "Liberty copies the values of "
-                                + adapterName() + " to " + factory() + ", which overrides the bean; set it on a "
+                                + adapterName() + " to " + factory() + ", which overrides the bean. Set it on a "
                                 + "connection factory that only this port names, or remove it from the bean");
             }
         }
@@ -86,10 +86,9 @@ public record CopiedValues(String bean, ActivationConfig config, Map<String, Str
 
     /** Quotes no value, as it may be a secret. */
     private Finding finding(String subject, PropertyDefinition<?> property, String object, String rightPlace) {
-        return Rule.BEAN_VALUE_OVERRIDDEN.of(subject, "the " + property.name() + " of bean " + bean + " is not in "
-                + "force, because Liberty copies the values of " + adapterName() + " to " + object + ", which "
-                + "overrides the bean",
-                "set " + property.name() + " on " + rightPlace + ", or remove it from the bean");
+        return Rule.BEAN_VALUE_OVERRIDDEN.of(subject, "the " + property.name() + " of bean " + bean + " is not active, "
+                + "because Liberty copies the values of " + adapterName() + " to " + object + ", which overrides the "
+                + "bean", "set " + property.name() + " on " + rightPlace + ", or remove it from the bean");
     }
 
     private String factory() {

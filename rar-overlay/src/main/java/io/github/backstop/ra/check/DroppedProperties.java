@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.check;
 
+import io.github.backstop.common.log.Sentences;
 import io.github.backstop.common.property.Spelling;
 import io.github.backstop.platform.LibertyObject;
 import io.github.backstop.platform.PayaraConnectors;
@@ -54,7 +55,7 @@ public final class DroppedProperties {
         try {
             return in(PayaraConnectors.objects(jndiName::equals), "").stream()
                     .filter(found -> found.rule().equals(Rule.PROPERTY_DROPPED.name()))
-                    .map(found -> "Correct " + jndiName + ": " + found.text() + "; " + found.remedy() + ".")
+                    .map(found -> "Correct " + jndiName + ": " + Sentences.join(found.text(), found.remedy()) + ".")
                     .collect(Collectors.joining(" "));
         } catch (IllegalStateException unreadable) {
             return ""; // check reports that
@@ -121,6 +122,6 @@ public final class DroppedProperties {
 
     private static String remedy(String name, List<String> known) {
         return Spelling.closest(name, known).map(meant -> "rename it to " + meant)
-                .orElse("remove it; docs/reference/properties.md says where each property is set");
+                .orElse("remove it. See docs/reference/properties.md for where each property is set");
     }
 }

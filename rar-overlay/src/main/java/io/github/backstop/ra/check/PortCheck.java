@@ -155,7 +155,7 @@ public record PortCheck(ListenerPort port, ActivationConfig config, Supplier<Lis
         return Finding.unchecked(subject(), "whether an earlier subscription to topic " + subscription.topic()
                 + ", such as that of the server which this one replaced, still holds publications that the port will "
                 + "never get", Remedy.of("run", "DISPLAY SUB(*) TOPICSTR DEST")
-                        .and("; ", "move any backlog with backstop queue-work, as docs/reference/topics.md describes"));
+                        .and(". ", "Move any backlog with backstop queue-work, as docs/reference/topics.md describes"));
     }
 
     /** A port whose settings could never be read shows the defaults, with which it will not run. */

@@ -43,7 +43,7 @@ public final class IgnoredAddress {
             return;
         }
         String reason = "the adapter's connectionNameList " + connection.address()
-                + " overrides it; remove it, or give the address as connectionNameList";
+                + " overrides it. Remove it, or give the address as connectionNameList";
         if (connection.addresses().stream().noneMatch(one -> one.host().equalsIgnoreCase(connection.hostName()))) {
             refuseOwn(HOST_NAME, reason);
         }
@@ -56,7 +56,7 @@ public final class IgnoredAddress {
     private void refuseBesideTable() {
         if (isAdapters(CCDT_URL)) {
             List.of(HOST_NAME, PORT, CONNECTION_NAME_LIST).forEach(property -> refuseOwn(property, "the adapter's "
-                    + "ccdtURL overrides it; remove it, or move ccdtURL to the beans and factories that use it"));
+                    + "ccdtURL overrides it. Remove it, or move ccdtURL to the beans and factories that use it"));
         }
     }
 

@@ -29,22 +29,22 @@ public final class MissingObjectException extends InvalidPropertyException {
                 .or(() -> Product.server(System.getProperties())
                         .filter(any -> property().equals(AdapterProperties.LISTENER_PORT_JNDI.name()))
                         .map(MissingObjectException::ofPortObject))
-                .orElse("does not exist or is disabled; create or enable it, or correct " + property());
+                .orElse("does not exist or is disabled. Create or enable it, or correct " + property());
         return expected.between(new Reason(value() + " " + line, property() + " takes ").text(), "");
     }
 
     private static String inEar(String adapter) {
-        return "was not found; the adapter " + adapter + " is inside an EAR, where Payara can hide even an enabled "
-                + "object from it; deploy backstop.rar on its own, or give the bean the values as activation "
+        return "was not found. The adapter " + adapter + " is inside an EAR, where Payara can hide even an enabled "
+                + "object from it. Deploy backstop.rar on its own, or give the bean the values as activation "
                 + "properties";
     }
 
     private static String ofPortObject(Product server) {
         return switch (server) {
-            case PAYARA -> "does not exist or is disabled; create it, or open it in the admin console, tick Enabled "
+            case PAYARA -> "does not exist or is disabled. Create it, or open it in the admin console, tick Enabled "
                     + "and save";
-            case WILDFLY -> "does not exist; add it to the adapter's admin-objects";
-            default -> "does not exist; add an adminObject with that jndiName to server.xml";
+            case WILDFLY -> "does not exist. Add it to the adapter's admin-objects";
+            default -> "does not exist. Add an adminObject with that jndiName to server.xml";
         };
     }
 }

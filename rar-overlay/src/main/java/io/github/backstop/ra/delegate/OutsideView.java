@@ -28,7 +28,7 @@ record OutsideView(DetachedCalls calls) {
         });
         if (visible) {
             throw new MessageRefusedException("the connection factory takes part in no transaction, and without one "
-                    + "the message could be lost or doubled; name one with XA as requeueConnectionFactory");
+                    + "the message could be lost or doubled. Name one with XA as requeueConnectionFactory");
         }
     }
 

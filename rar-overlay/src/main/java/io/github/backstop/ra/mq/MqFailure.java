@@ -3,6 +3,7 @@ package io.github.backstop.ra.mq;
 
 import com.ibm.mq.MQException;
 import com.ibm.mq.constants.MQConstants;
+import io.github.backstop.common.log.Sentences;
 import io.github.backstop.common.privacy.Sentence;
 import io.github.backstop.connector.ConnectFailure;
 import io.github.backstop.connector.LinkedCauses;
@@ -129,7 +130,7 @@ public record MqFailure(Kind kind, int reason, String text) {
         }
         // the connector's own failures have said it already
         boolean said = LinkedCauses.chain(thrown).stream().anyMatch(ConnectFailure.class::isInstance);
-        return (said ? "; " : "; the queue manager refused the login: ") + LOGIN_ADVICE;
+        return (said ? ". " : ". The queue manager refused the login. ") + Sentences.capital(LOGIN_ADVICE);
     }
 
     /** Returns whether the same call may succeed later on a new connection, with nothing repaired by hand. */
@@ -156,11 +157,11 @@ public record MqFailure(Kind kind, int reason, String text) {
     private static String remedy(int reason) {
         return switch (reason) {
             case MQConstants.MQRC_MSG_TOO_BIG_FOR_CHANNEL, MQConstants.MQRC_DATA_LENGTH_ERROR ->
-                "; raise MAXMSGL of the channel, in the CCDT too if there is one";
-            case MQConstants.MQRC_CHANNEL_NOT_AVAILABLE -> "; a channel instance was refused: the channel is stopped, "
+                ". Raise MAXMSGL of the channel, in the CCDT too if there is one";
+            case MQConstants.MQRC_CHANNEL_NOT_AVAILABLE -> ". A channel instance was refused: the channel is stopped, "
                     + "or has reached MAXINST, MAXINSTC or the queue manager's MaxChannels";
             case MQConstants.MQRC_TARGET_CCSID_ERROR, MQConstants.MQRC_NOT_CONVERTED ->
-                "; check that the queue manager can convert the message to receiveCCSID";
+                ". Check that the queue manager can convert the message to receiveCCSID";
             default -> "";
         };
     }

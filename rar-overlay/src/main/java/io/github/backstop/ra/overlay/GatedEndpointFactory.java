@@ -169,7 +169,7 @@ public final class GatedEndpointFactory implements MessageEndpointFactory, Deliv
         }
         RefusedPrepares.clear();
         refusedCommit = refusal.get();
-        String cost = "; until the fix, each restart of the server or of the application uses up one delivery of the "
+        String cost = ". Until the fix, each restart of the server or of the application uses up one delivery of the "
                 + "message";
         return delivery.setUpRefused(refusedCommit + (StopWording.cannotRecover(refusedCommit) ? cost : ""));
     }

@@ -56,7 +56,8 @@ public record PutBackCheck(SourceQueue source, PortSettings settings, MQQueueMan
                 throw e;
             }
             learner.accept(new PutBacksDenied(Feature.OUTAGE_DETECTION.describe(Resource.INPUT, target)
-                    + ", to put messages back" + (target.equals(source.name()) ? "; backstop doctor prints the command"
+                    + ", to put messages at the end of their queue"
+                    + (target.equals(source.name()) ? ". Run backstop doctor, which prints the command"
                             : ", as alias " + source.name() + " has PUT(DISABLED)")));
         }
         return target;

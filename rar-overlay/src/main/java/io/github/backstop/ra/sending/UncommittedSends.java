@@ -119,7 +119,7 @@ public final class UncommittedSends {
         counts.forEach((application, count) -> found.add(Rule.UNCOMMITTED_SENDS.of("application " + application,
                 "it has sent " + Counted.messages(count.messages()) + " on transacted sessions without a commit or a "
                         + "rollback, the last at " + count.last().truncatedTo(ChronoUnit.SECONDS)
-                        + "; no receiver gets such a message",
+                        + ". No receiver gets such a message",
                 "outside a global transaction, call commit or rollback, or create the session with transacted=false")));
         return found;
     }

@@ -33,8 +33,8 @@ public enum AdapterMessage {
     NO_THREAD("BSTP0110W", "port %s: the server had no thread for a message: %s. The message stays on the queue and is "
             + "tried again, which does not count as a failed delivery. Give the server's work manager more threads "
             + "than all ports have sessions"),
-    SESSION_NOT_REPLACED("BSTP0111W", "port %s: a session could not be replaced: %s. Check the connection, and the "
-            + "channel's MAXINST and MAXINSTC"),
+    SESSION_NOT_REPLACED("BSTP0111W", "port %s: a session could not be replaced: %s. The port reconnects. If this "
+            + "repeats, check the connection, and the channel's MAXINST and MAXINSTC"),
     DELIVERY_NOT_BEGUN("BSTP0112W", "port %s: the server did not begin a delivery: %s. The message stays on the queue "
             + "and is tried again, which does not count as a failed delivery. If this repeats, search the log for "
             + "errors of the bean's pool or of transactions"),
@@ -60,7 +60,7 @@ public enum AdapterMessage {
     NOT_MOVED("BSTP0152W", "port %s: message %s could not be moved: %s. It stays on the queue. Fix that cause, which "
             + "backstop doctor can help to find"),
     MOVED_BY_ANOTHER("BSTP0153I", "port %s: message %s was gone before it could be moved"),
-    PLACE_TAKES_NONE("BSTP0154W", "port %s: %s %s will not take messages that fail too often: %s; %s"),
+    PLACE_TAKES_NONE("BSTP0154W", "port %s: %s %s will not take messages that fail too often: %s. Fix: %s"),
     NO_PLACE("BSTP0155W", "port %s: neither a backout queue nor a dead-letter queue is named. A persistent message "
             + "that fails %s will stop the port. Run ALTER QLOCAL('%s') BOQNAME(...), or ALTER QMGR DEADQ(...)"),
     PLACES_NOT_CHECKED("BSTP0156I", "port %s: where messages that fail too often go was not checked, as queue %s could "

@@ -3,6 +3,7 @@ package io.github.backstop.ra.watch;
 
 import io.github.backstop.common.log.Counted;
 import io.github.backstop.common.log.LogMessage;
+import io.github.backstop.common.log.Sentences;
 import io.github.backstop.port.message.MessagePlace;
 import io.github.backstop.port.message.QueueDepth;
 import io.github.backstop.port.message.QueueSample;
@@ -20,7 +21,7 @@ final class QueueWarnings {
 
     private static final System.Logger LOG = System.getLogger("io.github.backstop.ra");
     private static final LogMessage FILLING = new LogMessage(LOG, "BSTP5300W",
-            "port %s: input queue %s on %s %s; " + QueueFill.DANGER + "; " + QueueFill.REMEDY);
+            Sentences.join("port %s: input queue %s on %s %s", QueueFill.DANGER, QueueFill.REMEDY));
     private static final LogMessage HAS_ROOM = new LogMessage(LOG, "BSTP5301I",
             "port %s: input queue %s on %s has room again: it %s");
 

@@ -24,8 +24,8 @@ final class LongXids {
     static XAException refuse(Xid xid, String remedy) {
         return RefusedPrepares.refuse(TOO_LONG + ", so no transaction can use a queue manager: an Xid has a global id "
                 + "of " + xid.getGlobalTransactionId().length + " bytes and a branch qualifier of "
-                + xid.getBranchQualifier().length + ", and XA allows " + Xid.MAXBQUALSIZE + " for each; the server "
-                + "needs a short node id in ASCII; fix: " + remedy, XAException.XAER_INVAL);
+                + xid.getBranchQualifier().length + ", and XA allows " + Xid.MAXBQUALSIZE + " for each. The server "
+                + "needs a short node id in ASCII. Fix: " + remedy, XAException.XAER_INVAL);
     }
 
     /** Payara goes on to commit a branch whose start was refused. */

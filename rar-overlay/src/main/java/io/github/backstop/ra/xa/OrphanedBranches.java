@@ -160,10 +160,10 @@ final class OrphanedBranches implements OrphansMXBean {
             return Optional.empty();
         }
         Finding finding = Rule.ORPHANED_BRANCHES.of(subject(marker), "recovery after a crash has ended without these "
-                + "prepared branches of this server; their messages are locked, and a restart would roll them back, "
+                + "prepared branches of this server. Their messages are locked, and a restart would roll them back, "
                 + "which can repeat committed work: "
                 + orphans.stream().map(BranchId::toString).sorted().collect(Collectors.joining(", ")),
-                "before any restart, commit or back out each with rsvmqtrn, as the application's data requires; see "
+                "before any restart, commit or back out each with rsvmqtrn, as the application's data requires. See "
                         + "docs/reference/transactions.md");
         if (logged.addAll(orphans)) {
             XaMessage.ORPHANED.log(finding.subject(), finding.text(), finding.remedy());
@@ -178,7 +178,7 @@ final class OrphanedBranches implements OrphansMXBean {
         }
         Finding finding = Rule.ORPHANED_BRANCHES.of(subject(marker), "recovery after a crash may have left prepared "
                 + "branches there, which a restart would roll back, and their list cannot be read: " + reason,
-                "before any restart, make it reachable; or settle this server's branches by hand, and delete "
+                "before any restart, make it reachable. Or settle this server's branches by hand, and delete "
                         + marker.file());
         if (failures.merge(marker.file(), 1, Integer::sum) == FAILURES_BEFORE_WARNING) {
             note(marker, Listing.UNREADABLE);

@@ -124,7 +124,7 @@ public final class UndecidedBranches {
     }
 
     private void report(String id, String owner, String reason) {
-        String explanation = "its transaction is over, but " + reason + "; restart the server, so that its recovery "
+        String explanation = "its transaction is over, but " + reason + ". Restart the server, so that its recovery "
                 + "ends the branch, and compare the database with the queues";
         abandoned.put(id, new Abandoned(id, owner, Instant.now(), explanation));
         AdapterMessage.ABANDONED_BRANCH_PENDING.log(owner, id, explanation);

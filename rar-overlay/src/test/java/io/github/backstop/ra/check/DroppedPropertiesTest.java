@@ -27,9 +27,9 @@ class DroppedPropertiesTest {
             OBJECT,  BackstopListenerPort, maxRetries,     rename it to maximumRetries
             OBJECT,  BackstopListenerPort, halfOpenAftr,   rename it to halfOpenAfter
             OBJECT,  ListenerPortSettings, retryFr,        rename it to retryFor
-            OBJECT,  ListenerPortSettings, hostName,       remove it;
+            OBJECT,  ListenerPortSettings, hostName,       remove it.
             OBJECT,  BackstopQueue,        targetClint,    rename it to targetClient
-            ADAPTER, ,                     maximumRetries, remove it;
+            ADAPTER, ,                     maximumRetries, remove it.
             POOL,    ,                     sslCypherSuite, rename it to sslCipherSuite
             """)
     void namesAPropertyWithoutASetter(Kind kind, String type, String property, String remedy) {

@@ -159,7 +159,7 @@ class JmsRequeueTest {
         JmsRequeue requeue = requeue(AnsweredSend.COMPLETION, Map.of("backoutRequeueQueue", "BOQ"));
         assertThat(move(requeue, message(DeliveryMode.PERSISTENT, Map.of())).isDone()).isFalse();
         assertThat(stoppedBy()).isEqualTo(StoppedBy.CONSUMER_FAILED);
-        assertThat(port.state().reason()).contains("set confirmationWindowSize");
+        assertThat(port.state().reason()).contains("Set confirmationWindowSize");
     }
 
     @Test

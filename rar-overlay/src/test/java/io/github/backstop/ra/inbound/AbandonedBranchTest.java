@@ -115,7 +115,7 @@ class AbandonedBranchTest extends ReplyingSite {
         assertThat(site.queue("Q1").browse()).singleElement().matches(message -> !message.available());
         assertThat(pending()).singleElement().satisfies(branch -> {
             assertThat(branch.outcome()).isEqualTo("UNKNOWN");
-            assertThat(branch.lastFailure()).contains("restart the server");
+            assertThat(branch.lastFailure()).contains("Restart the server");
         });
         assertThat(log.lines()).filteredOn(line -> line.startsWith("BSTP5051E")).singleElement().asString()
                 .contains(ids);

@@ -104,7 +104,7 @@ class ClientCertificateTest {
     void anExpiredCertificateHidesNoOtherCause() throws Exception {
         secured.renew(Instant.EPOCH, now.minus(1, DAYS));
 
-        assertThat(advice(CMQC.MQRC_HOST_NOT_AVAILABLE)).contains("expired", "nothing answers", "start the queue man");
+        assertThat(advice(CMQC.MQRC_HOST_NOT_AVAILABLE)).contains("expired", "nothing answers", "Start the queue man");
         assertThat(advice(CMQC.MQRC_GET_INHIBITED)).isEmpty();
     }
 

@@ -56,7 +56,7 @@ class ClientIdConflictTest {
         site.publish("prices", "waiting");
 
         assertThatThrownBy(() -> subscribe("audit")).isInstanceOf(InvalidPropertyException.class)
-                .hasMessageContainingAll("audit", "factory has clientId=shop", "remove clientId from the bean");
+                .hasMessageContainingAll("audit", "factory has clientId=shop", "Remove clientId from the bean");
         subscribe("");
 
         await().untilAsserted(() -> assertThat(received).containsExactly("waiting"));

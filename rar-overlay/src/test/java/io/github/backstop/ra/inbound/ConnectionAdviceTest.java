@@ -94,7 +94,7 @@ class ConnectionAdviceTest {
 
             assertThat(new ProviderException("Q1", settings, catchThrowable(connection::createSession)).detail()
                     .whole())
-                    .contains(LOGIN).contains("the queue manager refused the login");
+                    .contains(LOGIN).contains("The queue manager refused the login");
             assertThat(new ProviderException("Q1", settings, catchThrowable(() ->
                     session.createConsumer(session.createQueue("Q1")))).detail().whole())
                     .contains("2035").doesNotContain("login");

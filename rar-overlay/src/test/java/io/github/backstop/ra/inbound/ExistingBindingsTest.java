@@ -240,7 +240,7 @@ class ExistingBindingsTest {
                 LowerCaseBean.class, "queueManager", CypherBean.class, "sslCipherSuite").forEach((type, meant) -> {
                     bean.setEndpointClass(type);
                     assertThatThrownBy(() -> activate(bean, "destination=Q1"))
-                            .hasMessageContaining("rename it to " + meant);
+                            .hasMessageContaining("Rename it to " + meant);
                 });
     }
 

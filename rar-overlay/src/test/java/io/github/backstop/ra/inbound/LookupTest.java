@@ -66,7 +66,7 @@ class LookupTest {
     void whatIsNotThereIsRefusedWithItsName() {
         bindFactory("127.0.0.1", site.queueManager().port());
         assertThatThrownBy(() -> site.activate(PORT, bean, byName())).isInstanceOf(InvalidPropertyException.class)
-                .hasMessageStartingWith("jms/orders does not exist or is disabled; create or enable it, or correct "
+                .hasMessageStartingWith("jms/orders does not exist or is disabled. Create or enable it, or correct "
                         + "destinationLookup; details: ");
         assertThat(Ports.all()).isEmpty();
     }

@@ -208,7 +208,7 @@ class UnreadableMessagesTest {
         }));
 
         await().until(() -> port.getStoppedBy().equals("CONSUMER_FAILED"));
-        assertThat(port.getReason()).contains("TOO_BIG", "raise MAXMSGL");
+        assertThat(port.getReason()).contains("TOO_BIG", "Raise MAXMSGL");
         assertThat(site.backoutCounts("Q1")).containsExactly(0, 0);
     }
 

@@ -64,7 +64,7 @@ class RecoveryGuardTest {
         assertThat(vote.errorCode).isBetween(XAException.XA_RBBASE, XAException.XA_RBEND);
         assertThat(RefusedPrepares.onThisThread()).contains(vote.getMessage());
         assertThat(vote).hasMessageContainingAll(
-                "fix: asadmin set configs.config.server-config.transaction-service.automatic-recovery=true]",
+                "Fix: asadmin set configs.config.server-config.transaction-service.automatic-recovery=true]",
                 "--steadypoolsize 0 recovery-QM1; asadmin create-connector-resource --poolname recovery-QM1 "
                         + "jms/recovery-QM1]");
         recovers = true;

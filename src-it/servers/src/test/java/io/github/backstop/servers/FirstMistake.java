@@ -30,10 +30,10 @@ record FirstMistake(String name, Map<String, String> object, Map<String, String>
             ofObject("QUEUE", Map.of("queueName", "ODRERS"), "ODRERS does not exist"),
             ofObject("VALUE", Map.of("maximumRetries", "five"), "maximumRetries=five is invalid; expected -1"),
             ofBean("BEAN_VALUE", Map.of("maximumSessions", "0"), "maximumSessions=0 is invalid; expected 1"),
-            ofBean("MANAGER", Map.of("queueManager", "QM2"), "correct queueManager"),
+            ofBean("MANAGER", Map.of("queueManager", "QM2"), "queueManager or the address"),
             ofBean("ADDRESS", Map.of("port", String.valueOf(FreePorts.one())), "correct the address"),
             ofBean("CHANNEL", Map.of("channel", "NO.SUCH"), "has no channel NO.SUCH"),
-            ofBean("PASSWORD", Map.of("password", "mistyped"), "check the user, the password"));
+            ofBean("PASSWORD", Map.of("password", "mistyped"), "the user, the password or token"));
 
     private static final Path SAMPLE = Path.of("../../examples/sample-bean/src/main/resources");
 

@@ -120,7 +120,7 @@ class PayaraAdapterEarIT {
                 list-applications""")).contains("create-admin-object executed successfully", "deploy failed");
 
         assertThat(server.process().awaitOutput("BSTP0101E").output()).doesNotContain("does not exist or is disabled")
-                .contains("lp/refunds was not found; the adapter refunds#backstop is inside an EAR");
+                .contains("lp/refunds was not found. The adapter refunds#backstop is inside an EAR");
     }
 
     private void branchesThatRecoveryMissedAreReported() throws Exception {

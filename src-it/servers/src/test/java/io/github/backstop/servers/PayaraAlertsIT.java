@@ -78,11 +78,11 @@ class PayaraAlertsIT {
             traffic.awaitDelivery("ORDERS");
             shop.database().stop("fast");
             shop.queues().send("ORDERS", List.of("good", "bad", "behind"));
-            awaitLast("paused", "firing", "do not move messages");
+            awaitLast("paused", "firing", "not move messages by hand");
             int before = chat.about("paused").size();
 
             ConsoleAccess console = restart();
-            ClerkTraffic.patiently().until(() -> console.run("show LP.ORDERS").contains("do not move messages"));
+            ClerkTraffic.patiently().until(() -> console.run("show LP.ORDERS").contains("not move messages by hand"));
             shop.database().start();
 
             awaitLast("paused", "firing", "move it");

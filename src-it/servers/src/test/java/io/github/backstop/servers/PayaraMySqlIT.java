@@ -109,7 +109,7 @@ class PayaraMySqlIT {
     }
 
     private void theWaitShows() throws Exception {
-        awaitNotification("firing", WAITING, "to go on without it, delete", "SQLException [SQL state XAE03");
+        awaitNotification("firing", WAITING, "To go on without it, delete", "SQLException [SQL state XAE03");
         assertThat(notifications).noneMatch(body -> body.contains("XAER_RMERR"));
         assertThat(console.attempt("show LP.ORDERS").out()).contains(WAITING, "recovery grants", "XAER_RMERR");
         assertThat(console.get("port?name=LP.ORDERS").body()).contains(WAITING);

@@ -36,7 +36,7 @@ abstract class RecoveryGuardContract {
     static final String ORDERS = "ORDERS";
     private static final String FRAGILE = "FRAGILE";
     private static final String CARELESS = "CARELESS";
-    private static final Pattern FIX = Pattern.compile("; fix: (.*?)](?= \\[|; a server)");
+    private static final Pattern FIX = Pattern.compile("\\. Fix: (.*?)](?= \\[|\\. A server)");
 
     final ClientQueues queues = new ClientQueues("QM1", """
             DEFINE QLOCAL(MOVED)

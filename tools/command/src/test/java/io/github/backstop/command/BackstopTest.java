@@ -45,7 +45,7 @@ class BackstopTest {
     @Test
     void explainsWithoutAServer() {
         assertThat(CommandRun.of("explain", "maximumRetries=5", "BOTHRESH=3", "BOQNAME=BOQ").out())
-                .contains("moved to BOQ after 3 deliveries (BOTHRESH); the port goes on.").contains("3 times");
+                .contains("moved to BOQ after 3 deliveries (BOTHRESH). The port goes on.").contains("3 times");
         assertThat(new JSONObject(CommandRun.of("explain", "--json").out()).getJSONArray("steps").toList())
                 .isNotEmpty();
         assertThat(CommandRun.of("explain", "maximumRetrys=5").exitCode()).isEqualTo(2);

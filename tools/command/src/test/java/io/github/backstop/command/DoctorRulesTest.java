@@ -90,7 +90,7 @@ class DoctorRulesTest {
             List<String> withProfile = new ArrayList<>(List.of(doctor));
             withProfile.set(2, "--setting=profile=production");
             assertThat(CommandRun.of(withProfile.toArray(String[]::new)).out())
-                    .contains("would run without the profile's value: retryFor=900");
+                    .contains("would run without the production profile's value: retryFor=900");
             withProfile.add("--setting=outageDetection=true");
             assertThat(CommandRun.of(withProfile.toArray(String[]::new)).out()).contains("would not start");
             secured.mqsc(first.mqsc().lines().filter(line -> line.contains("SET AUTHREC")).findFirst().orElseThrow());

@@ -27,7 +27,7 @@ class RefusalsTest {
             String refused = "2035: the login at 127.0.0.1(" + mq.port() + ") ";
 
             assertThat(CommandRun.on(mq, "put Q text" + login).err())
-                    .contains(refused + "with a password was refused", "check the user, the password");
+                    .contains(refused + "with a password was refused", "Check the user, the password");
             assertThat(CommandRun.on(mq, "doctor Q" + login).out()).contains(refused, "Check the password");
             assertThat(CommandRun.on(mq, "put Q text").err()).contains(refused + "without a password");
 

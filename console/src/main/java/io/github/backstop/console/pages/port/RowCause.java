@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.console.pages.port;
 
+import io.github.backstop.common.log.Sentences;
 import io.github.backstop.console.pages.html.Format;
 import io.github.backstop.console.pages.html.Link;
 import io.github.backstop.fleet.member.Diagnosis;
@@ -63,8 +64,8 @@ public record RowCause(List<Part> beside, List<Part> below, boolean opens) {
 
     /** A mistake in the set-up has no exception to show, which leaves room for its remedy. */
     private static String headline(PortRow row, Diagnosis diagnosis) {
-        return row.headline(diagnosis)
-                + (row.cannotStart() && diagnosis.cause().isEmpty() ? "; " + diagnosis.action() : "");
+        return Sentences.join(row.headline(diagnosis),
+                row.cannotStart() && diagnosis.cause().isEmpty() ? diagnosis.action() : "");
     }
 
     private static List<Part> ofHealthy(PortRow row) {

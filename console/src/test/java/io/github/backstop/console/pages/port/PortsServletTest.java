@@ -105,7 +105,7 @@ class PortsServletTest {
         new FakePort("LP.ORDERS", "STOPPED").with("StoppedBy", "NO_PLACE_FOR_MESSAGE")
                 .with("NextAttempt", "2026-01-31T08:00:00Z").in(server);
 
-        assertThat(get("")).contains("resumes once the cause is fixed").doesNotContain("then start the port");
+        assertThat(get("")).contains("resumes once the cause is fixed").doesNotContain("Then start the port");
         assertThat(new Ports(server).signals().get(0).view().mayStop()).isTrue();
     }
 

@@ -26,15 +26,15 @@ record PatternRule(List<Mask> masks, List<String> doubts) {
 
     private static final Pattern HIDE_GROUP = Pattern.compile("\\(\\?<(hide[A-Za-z0-9]*)>");
     private static final List<Slip> SLIPS = List.of(
-            new Slip("it has a no-break space, an invisible character or a separate accent; type it again",
+            new Slip("it has a no-break space, an invisible character or a separate accent. Type it again",
                     PastedText::asItLooks),
             new Slip("a comment needs a line of its own", text -> text.replaceFirst("\\s+(?:#|//).*", "")),
             new Slip("write the expression without quotes", text -> text.replaceFirst("^([\"'`])(.+)\\1$", "$2")),
             new Slip("write the expression without slashes", text -> text.replaceFirst("^/(.+)/[gmsu]*$", "$1")
                     .replaceFirst("^/(.+)/[gimsu]+$", "(?i)$1")),
             new Slip("write each backslash once", text -> text.replaceAll("\\\\(\\\\[dDwWsSbp.])", "$1")),
-            new Slip("^ and $ match only at the ends of a whole text, and an exception quotes a value within one; "
-                    + "count columns from text that marks the record, as in CUST\\d{6}(?<hide>.{1,20})",
+            new Slip("^ and $ match only at the ends of a whole text, and an exception quotes a value within one. "
+                    + "Count columns from text that marks the record, as in CUST\\d{6}(?<hide>.{1,20})",
                     text -> text.replaceFirst("^(\\(\\?[a-z]+\\))?\\^(?=.)", "$1")
                             .replaceFirst("(?<=[^\\\\])\\$$", "")));
 
@@ -68,7 +68,7 @@ record PatternRule(List<Mask> masks, List<String> doubts) {
         if (groups.isEmpty()) {
             return unmarked(pattern, doubts);
         } else if (repeatsHideGroup(pattern.pattern())) {
-            doubts.add("a repeated group keeps only its last match; put the repetition inside (?<hide>...)");
+            doubts.add("a repeated group keeps only its last match. Put the repetition inside (?<hide>...)");
             return Mask.pattern(pattern);
         }
         return (text, hidden) -> {
@@ -89,7 +89,7 @@ record PatternRule(List<Mask> masks, List<String> doubts) {
             return (text, hidden) -> pattern.matcher(text).results().forEach(match -> IntStream.rangeClosed(1, groups)
                     .forEach(group -> hidden.set(match.start(group), match.end(group))));
         } else if (groups > 0) {
-            doubts.add("the whole match is hidden; write (?:...) for a group, or (?<hide>...) to hide only a part");
+            doubts.add("the whole match is hidden. Write (?:...) for a group, or (?<hide>...) to hide only a part");
         }
         return Mask.pattern(pattern);
     }

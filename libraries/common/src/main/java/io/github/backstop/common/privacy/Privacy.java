@@ -75,7 +75,7 @@ public final class Privacy {
         } catch (IOException | IllegalArgumentException unusable) {
             String problem = "BSTP2300E " + PROPERTY + "=" + file + " cannot be used: "
                     + (unusable instanceof IOException ? unusable : unusable.getMessage())
-                    + "; all exception texts, properties and bodies are masked; fix the file and restart the server";
+                    + ". All exception texts, properties and bodies are masked. Fix the file and restart the server";
             log(Level.ERROR, problem);
             return new Privacy(Rules.EVERYTHING, problem);
         }

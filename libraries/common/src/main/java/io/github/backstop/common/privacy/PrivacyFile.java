@@ -51,7 +51,7 @@ final class PrivacyFile {
             }
         }
         if (rules.limitsViewers && rules.allowsViewers) {
-            throw new IllegalArgumentException("it has both limit viewers and allow texts-for-viewers; remove one");
+            throw new IllegalArgumentException("it has both limit viewers and allow texts-for-viewers. Remove one");
         }
         if (rules.masks.isEmpty() && rules.hiddenPorts.isEmpty() && !rules.limitsViewers && !rules.allowsViewers) {
             throw new IllegalArgumentException("it has no rule that masks or hides anything");
@@ -127,7 +127,7 @@ final class PrivacyFile {
     private void addPort(String name) {
         // An apostrophe between two letters is no quote.
         if (name.isEmpty() || !name.replaceAll("(?<=\\p{L})'(?=\\p{L})", "").matches("[^*#\"']*\\*?")) {
-            throw new IllegalArgumentException("'" + name + "' is not the name of a port; a star may only end a name");
+            throw new IllegalArgumentException("'" + name + "' is not the name of a port. A star may only end a name");
         }
         hiddenPorts.add(name);
         if (NOT_IN_A_NAME.matcher(name).find()) {

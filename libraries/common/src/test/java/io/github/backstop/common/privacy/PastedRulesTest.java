@@ -40,7 +40,7 @@ class PastedRulesTest {
         Privacy privacy = read("mask pattern " + pattern);
 
         assertThat(privacy.text("in Köln 12")).isEqualTo("in *******");
-        assertThat(privacy.warnings()).singleElement().asString().contains("line 1", "type it again");
+        assertThat(privacy.warnings()).singleElement().asString().contains("line 1", "Type it again");
     }
 
     @ParameterizedTest

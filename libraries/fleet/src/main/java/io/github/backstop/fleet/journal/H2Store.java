@@ -68,7 +68,7 @@ final class H2Store implements Store {
             PrivateDirectory.create(directory);
         } catch (IOException e) {
             throw new StoreException("cannot create " + directory + " (", e,
-                    "); let the server write there, or name another directory in backstop.journal.directory");
+                    "). Let the server write there, or name another directory in backstop.journal.directory");
         }
         for (int server = 1;; server++) {
             try {
@@ -76,11 +76,11 @@ final class H2Store implements Store {
                 return newConnection();
             } catch (SQLException e) {
                 if (isDamage(e)) {
-                    throw new StoreException(name() + " is damaged; move it away, and a new journal is begun", e);
+                    throw new StoreException(name() + " is damaged. Move it away, and a new journal is begun", e);
                 } else if (e.getErrorCode() != ALREADY_OPEN) {
                     throw e;
                 } else if (!mayChooseFile || server == MAX_SERVERS) {
-                    throw new StoreException(name() + " is in use by another process; give each server its own "
+                    throw new StoreException(name() + " is in use by another process. Give each server its own "
                             + "backstop.journal.directory, or share a PostgreSQL database", e);
                 }
                 file = directory.resolve("journal-" + (server + 1));
@@ -97,7 +97,7 @@ final class H2Store implements Store {
         try (Connection connection = newConnection()) {
             // H2 would keep the file read-only for as long as it is open.
             if (connection.isReadOnly()) {
-                throw new StoreException(name() + " is read-only; let the server's user write to it");
+                throw new StoreException(name() + " is read-only. Let the server's user write to it");
             }
         }
     }

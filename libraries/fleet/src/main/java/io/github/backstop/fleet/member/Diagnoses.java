@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.fleet.member;
 
+import io.github.backstop.common.log.Sentences;
 import io.github.backstop.fleet.ports.PortStory;
 import io.github.backstop.platform.CommandWords;
 import io.github.backstop.port.explain.Quantities;
@@ -121,7 +122,7 @@ public final class Diagnoses {
     private Diagnosis missing() {
         String problem = "no server runs this port";
         Advice advice = new Advice("run-port", new Remedy("start its server, or resume a paused one (Liberty: server "
-                + "resume; WildFly: :resume)", List.of(
+                + "resume, WildFly: :resume)", List.of(
                         new Remedy.Step("start its server, or resume a paused one, on Liberty with", "server resume"),
                         new Remedy.Step("and on WildFly with", ":resume")))
                 .and(", ", Remedy.of("or look in the log for why its bean was not deployed").then(
@@ -165,7 +166,7 @@ public final class Diagnoses {
     /** Payara rolls back only when the bean returns, and until then nobody can move the message. */
     private Advice endHang() {
         return new Advice("find-hang", "find out with a thread dump what the bean waits for, and release that or "
-                + "restart the server" + (!details.has(Trait.HUNG_ROLLED_BACK) ? "" : "; as the server has rolled a "
+                + "restart the server" + (!details.has(Trait.HUNG_ROLLED_BACK) ? "" : ". As the server has rolled a "
                         + "delivery back, you can also move its message, then stop and start the port"));
     }
 
@@ -211,8 +212,7 @@ public final class Diagnoses {
         Stopper by = status.stoppedBy();
         boolean restarts = status.awaits(Wait.RESTART);
         Fault failure = isRefusalFromElsewhere() ? details.refusedMove() : details.failure();
-        String problem = stopper() + (failure.isKnown() ? "; " + failure.problem() : "")
-                + (by.isWanted() && !stall.isEmpty() ? "; " + stall : "");
+        String problem = Sentences.join(stopper(), failure.problem(), by.isWanted() ? stall : "");
         String idle = "the port delivers nothing " + (onSomeServers ? "where it is stopped" : "until it is started");
         String outlook = restarts ? FailureDiagnoses.KEEPS_TRYING
                 : idle + (isAtMessage() ? ", and stops again if the same message fails again" : "");
@@ -291,7 +291,7 @@ public final class Diagnoses {
     /** The outlook of a port that has no consumer. */
     private List<String> whileClosed(String next) {
         if (details.has(Trait.NON_DURABLE)) {
-            return List.of(next + "; publications are lost meanwhile, as are those that failed or waited, because the "
+            return List.of(next, "publications are lost meanwhile, as are those that failed or waited, because the "
                     + "subscription is not durable");
         }
         return outlook(next);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.fleet.member;
 
+import io.github.backstop.common.log.Sentences;
 import io.github.backstop.fleet.ports.PortStory;
 import io.github.backstop.port.explain.Remedy;
 import io.github.backstop.port.status.StatusDetails;
@@ -37,7 +38,7 @@ public record Diagnosis(String problem, List<String> outlooks, Remedy fix, Strin
     }
 
     public String outlook() {
-        return String.join("; ", outlooks);
+        return Sentences.join(outlooks);
     }
 
     /** Returns the clause of an outlook that says whether the messages are safe. */
@@ -61,7 +62,7 @@ public record Diagnosis(String problem, List<String> outlooks, Remedy fix, Strin
         return PortStory.capital(clause) + ".";
     }
 
-    /** Returns the three sentences. */
+    /** Returns what is wrong, what the port will do, and what the operator should do. */
     public String text() {
         return sentence(problem) + " " + sentence(outlook()) + " " + sentence(action());
     }

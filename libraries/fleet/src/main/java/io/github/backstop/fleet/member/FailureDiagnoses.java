@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.fleet.member;
 
+import io.github.backstop.common.log.Sentences;
 import io.github.backstop.platform.CommandWords;
 import io.github.backstop.port.explain.Quantities;
 import io.github.backstop.port.explain.Remedy;
@@ -37,7 +38,7 @@ record FailureDiagnoses(String port, StatusDetails details, FailingMessages mess
     }
 
     Diagnosis paused() {
-        Advice fixAll = new Advice("fix-all", "fix what makes every delivery fail; if the messages themselves are bad, "
+        Advice fixAll = new Advice("fix-all", "fix what makes every delivery fail. If the messages themselves are bad, "
                 + "click \"This is no outage\" in the console, and the port treats them as poison messages");
         return say("paused by an outage", KEEPS_TRYING, keeping(isOutage() ? RESTORE : fixAll));
     }
@@ -61,7 +62,7 @@ record FailureDiagnoses(String port, StatusDetails details, FailingMessages mess
                 .and(". ", Remedy.of("To move such messages at once in future, set",
                         "poisonExceptions=" + suspect.poisonExceptions()))
                 .and(". ", "If the message is good, fix the bean or the service that it calls"));
-        return waitingAtMessage("waiting at a failed message; the cause is probably the message's fault", advice);
+        return waitingAtMessage("waiting at a failed message. The cause is probably the message's fault", advice);
     }
 
     private Diagnosis severalFailed() {
@@ -139,6 +140,6 @@ record FailureDiagnoses(String port, StatusDetails details, FailingMessages mess
     }
 
     private String withFailure(String problem) {
-        return problem + (details.failure().isKnown() ? "; " + details.failure().problem() : "");
+        return Sentences.join(problem, details.failure().problem());
     }
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.fleet.member;
 
+import io.github.backstop.common.log.Sentences;
 import io.github.backstop.fleet.member.FlowEvidence.Progress;
 import io.github.backstop.fleet.ports.PortSignals;
 import io.github.backstop.fleet.ports.PortView;
@@ -97,7 +98,7 @@ public final class Flow {
         String stall = reports.stream().map(PortReport::stall)
                 .max(Comparator.comparingInt(String::length).thenComparing(Comparator.naturalOrder())).orElse("");
         return servers < 2 || running == 0 ? stall
-                : stall + "; " + servers + " servers run " + count(running, "delivery", "deliveries") + " in all";
+                : stall + ". In all, " + servers + " servers run " + count(running, "delivery", "deliveries");
     }
 
     /**
@@ -118,7 +119,7 @@ public final class Flow {
             String waiting = waiting(port, track, quiet, now);
             String running = track.runningSince().filter(since -> !now.isBefore(since.plus(quiet)))
                     .map(since -> running(port.view(), since, now)).orElse("");
-            found.put(name, running + (running.isEmpty() || waiting.isEmpty() ? "" : "; ") + waiting);
+            found.put(name, Sentences.join(running, waiting));
             seen.put(name, evidence(port, track, !found.get(name).isEmpty(), quiet, now));
             boolean lacksEvidence = port.view().condition().delivers() && found.get(name).isEmpty()
                     && !seen.get(name).flows();

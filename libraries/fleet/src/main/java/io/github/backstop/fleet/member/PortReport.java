@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.fleet.member;
 
+import io.github.backstop.common.log.Sentences;
 import io.github.backstop.fleet.ports.PortStory;
 import io.github.backstop.fleet.ports.PortView;
 import io.github.backstop.port.status.StatusDetails.Trait;
@@ -38,6 +39,6 @@ record PortReport(String port, String application, String destination, PortCondi
         String problem = started.problem();
         // Without failing messages, the cause is the problem's own.
         return started.status().cause().isEmpty() || started.failing().count() == 0 ? problem
-                : problem + (problem.isEmpty() ? "" : "; ") + "most frequent cause: " + condition.outline();
+                : Sentences.join(problem, "most frequent cause: " + condition.outline());
     }
 }

@@ -32,7 +32,7 @@ record ReleaseGuard(String console) {
         if (running.ofBackstop().anyMatch(part -> Releases.differ(part, console))) {
             throw new PortRefusedException("this console is " + console + ", and does not work on the ports of server "
                     + serverName + ", which has a part of another release (adapter " + running.adapter() + "; console "
-                    + running.console() + "); finish the upgrade, as docs/reference/upgrading.md says");
+                    + running.console() + "). Finish the upgrade, as docs/reference/upgrading.md says");
         }
     }
 }

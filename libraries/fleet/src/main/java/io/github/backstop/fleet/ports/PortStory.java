@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.fleet.ports;
 
+import io.github.backstop.common.log.Sentences;
 import io.github.backstop.port.status.PortStatus.Stopper;
 
 /** A port's state in an operator's words: what it is, and who did it. */
@@ -40,7 +41,7 @@ public final class PortStory {
     /** What {@link #stoppedBy} has not said already. */
     public static String reason(PortView port) {
         String reason = port.status().stoppedBy() == Stopper.OPERATOR ? "" : port.reason();
-        return reason + (reason.isEmpty() || port.problem().isEmpty() ? "" : "; ") + port.problem();
+        return Sentences.join(reason, port.problem());
     }
 
     public static String capital(String text) {

@@ -69,7 +69,7 @@ record BackedOutAdvice(FleetView view, List<PortSignals> own, String label) {
     private static Optional<String> fullQueue(PortSignals port) {
         return port.backout().filter(queue -> queue.capacity() >= 0 && queue.depth() >= queue.capacity())
                 .map(queue -> " Backout queue " + queue.queue() + " of " + name(port.view())
-                        + " is full; raise its MAXDEPTH, or resend its messages.");
+                        + " is full. Raise its MAXDEPTH, or resend its messages.");
     }
 
     private static String name(PortView port) {

@@ -93,7 +93,7 @@ record PortTexts(FleetPort port, Success success) {
     String noneFailing() {
         String news = subject() + " has no failing messages left on its queue.";
         if (success == Success.SEEN) {
-            return news + succeeded() + " The failing ones succeeded, were moved or removed, or have expired; Backstop "
+            return news + succeeded() + " The failing ones succeeded, were moved or removed, or have expired. Backstop "
                     + "cannot tell which. If the senders set an expiry, tell them.";
         }
         return news + faultMayRemain() + " Backstop cannot tell whether those messages are safe: they may have been "

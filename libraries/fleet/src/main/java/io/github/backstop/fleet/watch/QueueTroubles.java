@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.fleet.watch;
 
+import io.github.backstop.common.log.Sentences;
 import io.github.backstop.fleet.member.FleetPort;
 import io.github.backstop.fleet.member.FleetView;
 import io.github.backstop.fleet.member.QueueReport;
@@ -71,7 +72,7 @@ record QueueTroubles(FleetView view, List<PortSignals> own, Map<String, QueueRep
         if (!fill.isHigh() && !fill.isLow()) {
             return Stream.empty();
         }
-        String news = fill.isHigh() ? fill.text() + "; " + QueueFill.DANGER + "; " + QueueFill.REMEDY
+        String news = fill.isHigh() ? Sentences.join(fill.text(), QueueFill.DANGER, QueueFill.REMEDY)
                 : "has room again: it " + fill.text();
         String advice = fill.isHigh() ? " Persistent messages stay on it unless they expire."
                 : " It may have been full meanwhile, so check whether messages were dead-lettered or senders were "

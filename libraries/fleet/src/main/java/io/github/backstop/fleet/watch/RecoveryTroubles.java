@@ -5,6 +5,7 @@ import static io.github.backstop.platform.recovery.AwaitedResource.DATABASE;
 import static io.github.backstop.platform.recovery.AwaitedResource.NODE_ID;
 import static io.github.backstop.platform.recovery.AwaitedResource.QUEUE_MANAGER;
 
+import io.github.backstop.common.log.Sentences;
 import io.github.backstop.fleet.member.FleetView;
 import io.github.backstop.fleet.ports.Ports;
 import io.github.backstop.fleet.watch.Trouble.Kind;
@@ -23,7 +24,7 @@ import java.util.stream.Stream;
  * through which others could see them.
  */
 record RecoveryTroubles(FleetView view, Ports ports, ServerRun run, Map<Trouble.Key, Alert> reported) {
-    private static final String LOCKED = "branches may remain, and keep their messages and rows locked; ";
+    private static final String LOCKED = "branches may remain, and keep their messages and rows locked. ";
 
     /** The present ones come first, and overrule an end. */
     List<Trouble> seen() {
@@ -67,15 +68,15 @@ record RecoveryTroubles(FleetView view, Ports ports, ServerRun run, Map<Trouble.
 
     private static String settle(Trouble.Key key) {
         if (key.subject().startsWith(NODE_ID)) {
-            return "settle them before any server starts with that id. If a server with that id runs, leave its "
+            return "Settle them before any server starts with that id. If a server with that id runs, leave its "
                     + "branches alone.";
         }
-        return "settle them before that server's next start.";
+        return "Settle them before that server's next start.";
     }
 
     private Trouble waiting(AwaitedResource resource) {
         return new Trouble(new Trouble.Key(Kind.RECOVERY_WAITING, resource.name() + on(view.self())), true, "",
-                "On server " + view.self() + ", " + resource.summary() + "; " + resource.remedy()
+                "On server " + view.self() + ", " + Sentences.join(resource.summary(), resource.remedy())
                         + ". Messages of its unfinished transactions stay locked meanwhile.", resource.outline(), 0);
     }
 

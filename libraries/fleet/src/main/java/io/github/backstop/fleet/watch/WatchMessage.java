@@ -14,7 +14,8 @@ final class WatchMessage {
     static final LogMessage DROPPED = LogMessage.ofConsole("BSTP2622W",
             "console: a notification for the webhook was dropped, because %s: %s. Look at the console for what it "
                     + "would have reported");
-    static final LogMessage FAILED = LogMessage.ofConsole("BSTP2623W", "console: %s failed, and is tried again: %s");
+    static final LogMessage FAILED = LogMessage.ofConsole("BSTP2623W", "console: %s failed, and is tried again: %s. "
+            + "Alerts can be late meanwhile. If this repeats, fix that cause");
 
     private WatchMessage() {
     }

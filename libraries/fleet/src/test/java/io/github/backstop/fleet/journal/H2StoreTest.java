@@ -119,7 +119,7 @@ class H2StoreTest {
         Path file = directory.resolve("journal.mv.db");
         Files.write(file, cut ? Arrays.copyOf(Files.readAllBytes(file), 100) : new byte[20_000]);
 
-        assertThatThrownBy(store::connect).hasMessageStartingWith(file + " is damaged; move it away");
+        assertThatThrownBy(store::connect).hasMessageStartingWith(file + " is damaged. Move it away");
 
         Files.move(file, directory.resolve("damaged"));
         assertThat(number(store, "select 1")).isOne();

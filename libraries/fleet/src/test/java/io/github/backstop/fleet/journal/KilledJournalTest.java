@@ -193,7 +193,7 @@ class KilledJournalTest {
         byte[] content = content();
         Arrays.fill(content, 0, 2 * BLOCK_BYTES, (byte) 0);
 
-        assertThatThrownBy(() -> commitsAfterRestart(content)).hasMessageContaining("is damaged; move it away");
+        assertThatThrownBy(() -> commitsAfterRestart(content)).hasMessageContaining("is damaged. Move it away");
     }
 
     private static void eraseLatestChunk(byte[] content, int keptAtEnd) {

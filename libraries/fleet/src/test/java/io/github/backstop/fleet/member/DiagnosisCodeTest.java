@@ -72,6 +72,16 @@ class DiagnosisCodeTest {
     }
 
     @ParameterizedTest
+    @EnumSource
+    void eachClauseIsASentence(Condition condition) {
+        PortReport report = report(Map.of("condition", condition.name(), "stoppedBy", "POISON", "traits", "NON_DURABLE",
+                "failure", "the call failed", "failureRemedy", "make room"), 1);
+        FleetPort port = FleetPort.of(List.of(report), Optional.empty(), Optional.empty(), List.of());
+
+        assertThat(Diagnoses.of(port, port.worst()).text()).doesNotContain(";").doesNotContainPattern("\\. [a-z]");
+    }
+
+    @ParameterizedTest
     @CsvSource({"use the old name, use the old name", "'', backstop check"})
     void aWaitForRecoveryKeepsItsCodeAndGivesItsOwnRemedy(String remedy, String advice) {
         PortReport report = report(
@@ -139,7 +149,7 @@ class DiagnosisCodeTest {
         FleetPort port = FleetPort.of(List.of(tried, report(FactsColumn.read(stop), 1)), Optional.empty(),
                 Optional.empty(), List.of());
 
-        assertThat(Diagnoses.of(port, port.worst()).text()).contains("; refused.", "Grant; then start");
+        assertThat(Diagnoses.of(port, port.worst()).text()).contains(". Refused.", "Grant. Then start");
     }
 
     @Test

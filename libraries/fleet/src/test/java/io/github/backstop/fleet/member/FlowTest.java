@@ -270,7 +270,7 @@ class FlowTest {
         PortReport hung = PortReport.of(ports.view("orders"), "1 delivery running for 7 min");
 
         assertThat(Flow.ofAll(List.of(hung, PortReport.of(ports.view("orders"), ""), hung)))
-                .isEqualTo("1 delivery running for 7 min; 2 servers run 2 deliveries in all");
+                .isEqualTo("1 delivery running for 7 min. In all, 2 servers run 2 deliveries");
         assertThat(Flow.ofAll(List.of(hung, PortReport.of(ports.view("orders"), "")))).isEqualTo(hung.stall());
     }
 }

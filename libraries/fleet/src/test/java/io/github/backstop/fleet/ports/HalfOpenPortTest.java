@@ -38,6 +38,6 @@ class HalfOpenPortTest {
 
         assertThat(PortStory.look(port)).isEqualTo("stopped");
         assertThat(PortStory.stoppedBy(port.status().stoppedBy())).contains("in a row");
-        assertThat(Diagnoses.of(FleetPort.alone(port)).get(0).action()).contains("then start the port");
+        assertThat(Diagnoses.of(FleetPort.alone(port)).get(0).action()).contains("Then start the port");
     }
 }

@@ -25,7 +25,7 @@ public record DatabaseBranch(String xid, String outcome, String database, String
 
     static DatabaseBranch unreadable(Path path, String outcome, Exception cause) {
         return new DatabaseBranch(path.toString(), outcome, "", "", age(DecisionFiles.savedAt(path)),
-                SafeText.line("it cannot be read: " + cause + "; repair it, or finish its branch and delete it"));
+                SafeText.line("it cannot be read: " + cause + ". Repair it, or finish its branch and delete it"));
     }
 
     private static long age(Instant since) {

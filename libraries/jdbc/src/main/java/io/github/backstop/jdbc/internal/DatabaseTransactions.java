@@ -82,7 +82,7 @@ final class DatabaseTransactions implements DatabaseTransactionsMXBean {
             if (BranchCompleter.all().noneMatch(completer -> completer.holds(saved.branch(), saved.outcome()))
                     && Files.exists(file)) {
                 found.add(DatabaseBranch.of(saved, DecisionFiles.savedAt(file), "no data source with its name, address "
-                        + "and user has been used; restore that one, or finish the branch by hand and delete " + file));
+                        + "and user has been used. Restore that one, or finish the branch by hand and delete " + file));
             }
         }
         return found;

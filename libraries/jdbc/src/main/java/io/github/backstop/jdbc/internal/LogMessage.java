@@ -35,7 +35,7 @@ public enum LogMessage {
             + "database forget the branch"),
     VANISHED("BSTP5002E", "%s: the database refused to commit transaction branch %s, and no longer lists it: %s. Its "
             + "rows may be missing. Check that its rows are there"),
-    NEVER_RECOVERED("BSTP6100W", "%s: data source %s is unsafe: %s; %s"),
+    NEVER_RECOVERED("BSTP6100W", "%s: data source %s is unsafe: %s. Fix: %s"),
     UNCLAIMED("BSTP5003W", "%s: the decision %s for transaction branch %s is not being carried out: %s. Its rows may "
             + "stay locked. Restore that data source, or finish the branch by hand and delete the file"),
     ABANDONED("BSTP6300W", "%s: the transaction has failed, but the server left its branch %s prepared. Backstop rolls "

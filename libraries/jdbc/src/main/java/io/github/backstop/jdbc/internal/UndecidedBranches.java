@@ -48,7 +48,7 @@ final class UndecidedBranches {
         return PREPARED.values().stream().map(one -> new DatabaseBranch(one.branch().toString(), "UNKNOWN",
                         one.account().database(), one.account().user(),
                         TimeUnit.NANOSECONDS.toSeconds(nanoTime - one.nanoTime()),
-                        "the server has prepared it and not decided; restart the server, so that recovery ends it"))
+                        "the server has prepared it and not decided. Restart the server, so that recovery ends it"))
                 .filter(branch -> branch.ageSeconds() >= OVERDUE_SECONDS);
     }
 }

@@ -118,7 +118,7 @@ public enum AnsweredSend {
 
         UnansweredException() {
             super("the provider's client does not wait for the broker's answer inside a transaction, so the message "
-                    + "would be lost if it was refused; set confirmationWindowSize (1048576, say) of "
+                    + "would be lost if it was refused. Set confirmationWindowSize (1048576, say) of "
                     + "requeueConnectionFactory, or of its adapter");
         }
     }

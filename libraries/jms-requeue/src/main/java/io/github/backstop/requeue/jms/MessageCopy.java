@@ -47,7 +47,7 @@ public record MessageCopy(String subject, ObjectReader objects) {
         }
 
         private static Sentence explain(String lack, Sentence cause) {
-            return cause.between(lack, "; let the bean process the message, or move it with the provider's own tools");
+            return cause.between(lack, ". Let the bean process the message, or move it with the provider's own tools");
         }
     }
 

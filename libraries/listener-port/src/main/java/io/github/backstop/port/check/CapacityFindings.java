@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.port.check;
 
+import io.github.backstop.common.log.Sentences;
 import io.github.backstop.port.message.MessagePlace;
 import io.github.backstop.port.message.QueueSample;
 import io.github.backstop.port.message.WatchedQueues;
@@ -23,7 +24,7 @@ public final class CapacityFindings {
             QueueFill fill = new QueueFill(queue.depth().depth(), queue.capacity());
             if (queue.depth().place() == MessagePlace.INPUT && fill.isHigh()) {
                 found.add(Rule.QUEUE_FILLING.of("queue " + queue.baseQueue() + " on " + queue.queueManager(),
-                        "it " + fill.text() + "; " + QueueFill.DANGER, QueueFill.REMEDY));
+                        Sentences.join("it " + fill.text(), QueueFill.DANGER), QueueFill.REMEDY));
             }
         }
         return found;

@@ -32,7 +32,7 @@ public record ChannelNeed(Collection<List<ChannelUse>> servers) {
         if (!limits.problem().isEmpty()) {
             String divide = "divide that by SHARECNV, and compare it with MAXINST, MAXINSTC and the queue manager's "
                     + "MaxChannels";
-            return List.of(Finding.unchecked(subject, "its limits were not read, because " + limits.problem() + "; "
+            return List.of(Finding.unchecked(subject, "its limits were not read, because " + limits.problem() + ". "
                     + need(instances(1), "connections", 1), limits.name().isEmpty() ? Remedy.of(divide)
                             : Remedy.of(divide + ":", "DISPLAY " + channel(limits) + " MAXINST MAXINSTC SHARECNV")));
         }

@@ -108,7 +108,7 @@ public final class RecoveryFindings {
                             "transaction branch " + text(branch, "xid") + ", with the outcome "
                                     + text(branch, "outcome") + ", has been pending for more than a minute, and may "
                                     + "hold locks",
-                            "remove that cause; /backstop/health lists all pending branches")
+                            "remove that cause. See /backstop/health for all pending branches")
                             .because("the last attempt: " + text(branch, "lastFailure")));
                 }
             }

@@ -39,13 +39,13 @@ record ServerCommands(ServerSetup setup) {
             return Remedy.of("restart it with", RecoveryLimit.OPTION)
                     .and(" ", preBootLine("before -jar and", assignment));
         }
-        return payaraBootSetting(assignment).and("; ", createJvmOption(RecoveryLimit.OPTION))
-                .and("; ", restartPayara());
+        return payaraBootSetting(assignment).then(createJvmOption(RecoveryLimit.OPTION))
+                .then(restartPayara());
     }
 
     Remedy addJvmOption(String option) {
-        return setup.member().isPresent() ? createJvmOption(option).and("; ", restart()) : createJvmOption(option)
-                .and(", ", "then restart the server; on Payara Micro, put the option before -jar");
+        return setup.member().isPresent() ? createJvmOption(option).then(restart()) : createJvmOption(option)
+                .and(", ", "then restart the server. On Payara Micro, put the option before -jar");
     }
 
     private Remedy createJvmOption(String option) {
@@ -74,7 +74,7 @@ record ServerCommands(ServerSetup setup) {
         if (inForce > 0 || setup.micro()) {
             return set;
         }
-        return setup.member().isPresent() ? set.and("; ", restart()) : set.and(", ", "then restart the server");
+        return setup.member().isPresent() ? set.then(restart()) : set.and(", ", "then restart the server");
     }
 
     Remedy restart() {
@@ -82,7 +82,7 @@ record ServerCommands(ServerSetup setup) {
             return Remedy.run(cli(restartOperation()));
         }
         return setup.member().map(member -> Remedy.run("asadmin restart-instance " + word(member.name())))
-                .orElse(Remedy.of("restart the server; on Payara Micro, set it in the --prebootcommandfile"));
+                .orElse(Remedy.of("restart the server. On Payara Micro, set it in the --prebootcommandfile"));
     }
 
     /** Names the instance, because Payara refuses a group that has the reference while one instance lacks it. */
@@ -151,7 +151,7 @@ record ServerCommands(ServerSetup setup) {
     Remedy setRecoveryLogin(ServerSetup.Factory factory) {
         String at = profile() + factory.address();
         return Remedy.of("if the queue manager checks passwords, give the server the variables MQ_RECOVERY_USER and "
-                + "MQ_RECOVERY_PASSWORD; then run", cli(String.join(",",
+                + "MQ_RECOVERY_PASSWORD. Then run", cli(String.join(",",
                 at + ":write-attribute(name=recovery-username,value=\"${env.MQ_RECOVERY_USER:backstop}\")",
                 at + ":write-attribute(name=recovery-password,value=\"${env.MQ_RECOVERY_PASSWORD:none}\")",
                 at + ":undefine-attribute(name=no-recovery)", restartOperation())));
@@ -167,7 +167,7 @@ record ServerCommands(ServerSetup setup) {
             String id = digest(system.getProperty("com.sun.aas.hostName")
                     + system.getProperty("com.sun.aas.instanceRoot"));
             Remedy set = payaraBootSetting("property.xa-servername=" + id);
-            return setup.micro() ? set : set.and("; ", restartPayara());
+            return setup.micro() ? set : set.then(restartPayara());
         } else if (setup.member().isEmpty()) {
             return setStandaloneNodeId(system);
         }

@@ -52,9 +52,9 @@ public final class PortProperties {
             .of("maximumSessions", Integer.class, 1, "Number of messages processed concurrently (WebSphere: Maximum "
                     + "sessions).")
             .withAllowed(AllowedValues.range(1, Integer.MAX_VALUE))
-            .withInteraction("1 preserves message order, unless failed messages wait (redeliveryDelay) or are put back "
-                    + "(outageDetection with a threshold); see keepOrder. With more, a message can exceed "
-                    + "maximumRetries while the port is stopping.");
+            .withInteraction("1 preserves message order, unless failed messages wait (redeliveryDelay) or are put at "
+                    + "the end of their queue (outageDetection with a threshold); see keepOrder. With more, a message "
+                    + "can exceed maximumRetries while the port is stopping.");
 
     public static final PropertyDefinition<Integer> MAXIMUM_MESSAGES = PropertyDefinition
             .of("maximumMessages", Integer.class, 1, "Number of messages in one unit of work (WebSphere: Maximum "
@@ -122,14 +122,14 @@ public final class PortProperties {
             .needing(Need.SAME_ON_ALL_SERVERS);
 
     public static final PropertyDefinition<Integer> OUTAGE_PAUSE = PropertyDefinition
-            .of("outagePause", Integer.class, 5, "Wait before the first attempt in an outage. It doubles with each "
-                    + "failed attempt.")
+            .of("outagePause", Integer.class, 5, "Wait before the first test of whether an outage is over. It doubles "
+                    + "with each test that fails.")
             .withAllowed(AllowedValues.range(1, 86_400)).withUnit("seconds")
             .withInteraction("Requires outageDetection.")
             .needing(Need.OUTAGE_DETECTION, Need.SAME_ON_ALL_SERVERS);
 
     public static final PropertyDefinition<Integer> OUTAGE_PAUSE_LIMIT = PropertyDefinition
-            .of("outagePauseLimit", Integer.class, 60, "Longest wait between attempts in an outage.")
+            .of("outagePauseLimit", Integer.class, 60, "Longest wait between the tests of whether an outage is over.")
             .withAllowed(AllowedValues.range(1, 86_400)).withUnit("seconds")
             .withInteraction("Requires outageDetection. Must not be less than outagePause.")
             .needing(Need.OUTAGE_DETECTION, Need.SAME_ON_ALL_SERVERS);

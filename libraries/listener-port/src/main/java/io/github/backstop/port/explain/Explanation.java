@@ -27,7 +27,7 @@ public record Explanation(Situation situation, List<Round> rounds, List<Warning>
     public List<String> steps() {
         List<String> steps = new ArrayList<>();
         situation.settings().leftOut().forEach((name, why) ->
-                steps.add("The profile's " + name + " is ignored, because " + why));
+                steps.add("The production profile's " + name + " is ignored, because " + why));
         for (int i = 0; i < rounds.size(); i++) {
             Round round = rounds.get(i);
             if (i > 0) {
@@ -64,7 +64,7 @@ public record Explanation(Situation situation, List<Round> rounds, List<Warning>
     static List<String> deliveries(Round round, PortSettings settings) {
         if (round.deliveries() == Round.WITHOUT_END) {
             return round.ending().stopsPort() || round.first() != 1 ? List.of() : List.of(
-                    "The message is delivered; each failure is rolled back and raises its BackoutCount by 1.");
+                    "The message is delivered. Each failure is rolled back and raises its BackoutCount by 1.");
         }
         return List.of(round.deliveries() == 1 ? "The message is delivered once, and fails."
                 : "The message is delivered " + round.deliveries() + " times, and fails each time: each failure is "

@@ -71,7 +71,8 @@ public final class Forecast extends Outlook {
                 + " s, doubles the wait up to " + settings.outagePauseLimit().toSeconds()
                 + " s, and resumes by itself. " + (mode.triesOtherMessages()
                         ? "To tell an outage from poison it may deliver the message more often."
-                        : "Each attempt still counts towards any BOTHRESH or limit of the provider."));
+                        : "Each test of whether the outage is over still counts towards any BOTHRESH or limit of the "
+                                + "provider."));
     }
 
     @Override

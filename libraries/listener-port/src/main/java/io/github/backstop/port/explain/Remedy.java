@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.port.explain;
 
+import io.github.backstop.common.log.Sentences;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -45,18 +46,19 @@ public record Remedy(String line, List<Step> steps) {
         return and(joint, of(text));
     }
 
-    /** Adds a further clause. Words with no command between them stay one step. */
+    /** Adds a further sentence or command. Words with no command between them stay one step. */
     public Remedy then(Remedy next) {
         List<Step> all = new ArrayList<>(steps);
         for (Step step : next.steps) {
             Step last = all.get(all.size() - 1);
             if (last.command().isEmpty()) {
-                all.set(all.size() - 1, new Step(last.text() + "; " + step.text(), step.command()));
+                all.set(all.size() - 1, new Step(Sentences.join(last.text(), step.text()), step.command()));
             } else {
                 all.add(step);
             }
         }
-        return new Remedy(line + "; " + next.line, all);
+        boolean forOneShell = !steps.get(steps.size() - 1).command().isEmpty() && next.steps.get(0).text().isEmpty();
+        return new Remedy(forOneShell ? line + "; " + next.line : Sentences.join(line, next.line), all);
     }
 
     /** Keeps the line, which mentions a command in passing, and gives that command a step of its own. */
@@ -70,7 +72,7 @@ public record Remedy(String line, List<Step> steps) {
 
     /** Returns alternatives in one line. */
     public static String either(List<Remedy> remedies) {
-        return remedies.stream().map(Remedy::line).collect(Collectors.joining("; or "));
+        return remedies.stream().map(Remedy::line).collect(Collectors.joining(". Or "));
     }
 
     /** Returns steps for a terminal, where a command has a line of its own. */

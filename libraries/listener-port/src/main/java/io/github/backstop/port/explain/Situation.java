@@ -68,7 +68,8 @@ public final class Situation {
             facts = facts.with(new QueueThreshold("", queue(), rule));
         }
         return !isMqQueue() || get(SituationProperties.INPUT_QUEUE_REASON) != NOT_AUTHORIZED ? facts
-                : facts.with(new PutBacksDenied("+put and +passall on queue " + queue() + ", to put messages back"));
+                : facts.with(new PutBacksDenied("+put and +passall on queue " + queue() + ", to put messages at the "
+                        + "end of their queue"));
     }
 
     private PortKind.Source source() {

@@ -14,8 +14,8 @@ record Summary(Situation situation, List<Round> rounds) {
             return ofPoison();
         }
         if (!situation.mode().isTimed() && !situation.mode().triesOtherMessages()) {
-            return ofPoison() + " In a known outage the port pauses, but its attempts count towards any "
-                    + (situation.isTopic() ? "BOTHRESH." : "limit of the provider.");
+            return ofPoison() + " In a known outage the port pauses, but its tests of whether that is over count "
+                    + "towards any " + (situation.isTopic() ? "BOTHRESH." : "limit of the provider.");
         }
         boolean ordered = situation.mode().isTimed() && !situation.mode().isFlow();
         return ofPoison() + " In an outage the port " + (ordered ? "waits" : "pauses") + " and moves nothing.";
@@ -29,14 +29,14 @@ record Summary(Situation situation, List<Round> rounds) {
             case DISCARDED -> "The message would be discarded" + moveLimit() + others();
             case NO_PLACE -> "The port stops" + moveLimit() + ", because no queue accepts the message.";
             case STOPS -> "The port stops" + afterDeliveries(ending.stoppedBy() == StoppedBy.POISON ? "Maximum retries"
-                    : "maxSequentialDeliveryFailures") + attempts() + "; the message " + afterStop() + ".";
+                    : "maxSequentialDeliveryFailures") + attempts() + ". The message " + afterStop() + ".";
             case CIRCLES -> "The message would be put back on " + ending.queue() + moveLimit()
                     + ", and so delivered for ever.";
             case ENDLESS -> "The message would be delivered again for ever, and stay on " + ending.queue() + ".";
-            case LOST -> "The message would be lost at its first failure, because the bean has no transaction; "
-                    + "the port " + (ending.stopsPort() ? "stops." : "goes on.");
-            case PROVIDER_DECIDES -> "The message would be delivered again up to the provider's own limit; "
-                    + "the port goes on.";
+            case LOST -> "The message would be lost at its first failure, because the bean has no transaction. "
+                    + "The port " + (ending.stopsPort() ? "stops." : "goes on.");
+            case PROVIDER_DECIDES -> "The message would be delivered again up to the provider's own limit. "
+                    + "The port goes on.";
             case REFUSED -> ending.text();
         };
     }
@@ -64,10 +64,10 @@ record Summary(Situation situation, List<Round> rounds) {
 
     private String others() {
         return switch (situation.mode().kind()) {
-            case COUNTED, COUNTED_WITH_OUTAGES -> "; the port goes on.";
-            case FLOW -> "; other messages pass it meanwhile.";
+            case COUNTED, COUNTED_WITH_OUTAGES -> ". The port goes on.";
+            case FLOW -> ". Other messages pass it meanwhile.";
             case ORDERED -> (situation.mode().triesOtherMessages() ? ", unless the next one fails too" : "")
-                    + "; the messages behind it wait until then. Broken XML or JSON is moved at its third failure.";
+                    + ". The messages behind it wait until then. Broken XML or JSON is moved at its third failure.";
         };
     }
 

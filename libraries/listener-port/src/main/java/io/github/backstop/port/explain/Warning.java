@@ -93,8 +93,8 @@ public record Warning(Kind kind, String text, List<Remedy> remedies) {
         }
     }
 
-    /** {@code THRESHOLD_ZERO: BOTHRESH is 0 ...; ALTER QLOCAL ...}. */
+    /** {@code THRESHOLD_ZERO: BOTHRESH is 0 ... Fix: ALTER QLOCAL ...}. */
     public String line() {
-        return kind + ": " + text + "; " + Remedy.either(remedies);
+        return kind + ": " + text + ". Fix: " + Remedy.either(remedies);
     }
 }

@@ -68,7 +68,7 @@ final class Warnings {
         if (least == 0) {
             add(Kind.THRESHOLD_ZERO, (situation.isWrapped() ? "there is no backoutThreshold, so the port does not move "
                     + "the message" : "BOTHRESH is 0, and the port has no threshold, so the message is never moved, "
-                    + "even if BOQNAME is set") + (limit.isEmpty() ? "" : "; it stops the port, as an outage can"),
+                    + "even if BOQNAME is set") + (limit.isEmpty() ? "" : ". It stops the port, and so can an outage"),
                     useRetryFor(situation.isWrapped()
                             ? Remedy.of("set backoutThreshold and backoutRequeueQueue of the port")
                             : alter("BOTHRESH(n)").and(", ",
@@ -220,7 +220,7 @@ final class Warnings {
 
     private List<Remedy> useRetryFor(Remedy... others) {
         Remedy same = Remedy.of("do the same with retryFor, the seconds for which a message may fail, instead of the "
-                + "profile");
+                + "production profile");
         return Stream.concat(Stream.of(useProfile(), same), Stream.of(others)).toList();
     }
 

@@ -8,8 +8,8 @@ public final class RedriveMessage {
     public static final LogMessage BEGINS = of("BSTP0620I", "port %s: %s sends dead letters of queue %s back (%s)");
     public static final LogMessage ENDS = of("BSTP0621I", "port %s: dead letters of queue %s: %s");
     public static final LogMessage FAILED = of("BSTP0622W",
-            "port %s: dead letters of queue %s: sending back ended with %s; %s. Every message is on one queue. Fix the "
-                    + "cause, and redrive again");
+            "port %s: dead letters of queue %s: sending back ended with %s (%s). Every message is on one queue. Fix "
+                    + "the cause, and redrive again");
     public static final LogMessage CANCELLED = of("BSTP0623I",
             "port %s: %s has cancelled the sending back of dead letters");
     public static final String UNDER_WAY = "a redrive is under way; cancel it, or wait for its end";

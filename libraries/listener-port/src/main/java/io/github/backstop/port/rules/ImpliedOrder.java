@@ -17,7 +17,7 @@ public record ImpliedOrder(String cost, String remedy) {
                 : "on a topic or behind a wrapped adapter " + (sessions == 1 ? "no message can pass one that waits"
                         : "all " + sessions + " sessions wait at a failed message, although they keep no order");
         return Optional.of(new ImpliedOrder(why + ", so each poison message holds up all others for at least "
-                + mode.retryFor().toSeconds() + " s (retryFor), and these waits add up; only broken XML or JSON and "
+                + mode.retryFor().toSeconds() + " s (retryFor), and these waits add up. Only broken XML or JSON and "
                 + "poisonExceptions are moved sooner",
                 shorterWait(passes) + (passes ? ", or keepOrder=true if the order matters" : "")));
     }

@@ -63,6 +63,6 @@ public record FailingMessages(long count, Optional<Instant> firstMove) {
 
     /** Returns the end of a sentence, or an empty string. */
     public String moveClause() {
-        return firstMove.map(time -> "; the earliest move is at " + SECOND.format(time)).orElse("");
+        return firstMove.map(time -> ". The earliest move is at " + SECOND.format(time)).orElse("");
     }
 }

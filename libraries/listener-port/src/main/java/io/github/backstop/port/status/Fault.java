@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.port.status;
 
+import io.github.backstop.common.log.Sentences;
 import io.github.backstop.port.explain.Remedy;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -52,7 +53,7 @@ public record Fault(String problem, Remedy fix, String code) {
     }
 
     public String text() {
-        return remedy().isEmpty() ? problem : problem + "; " + remedy();
+        return Sentences.join(problem, remedy());
     }
 
     /** Returns what {@link #read} takes; nothing for {@link #NONE}. */

@@ -209,10 +209,11 @@ public final class PortMode {
     /** Returns the names of the settings that have no effect on this port, each with the reason. */
     public Map<String, String> withoutEffect() {
         Map<String, String> reasons = new LinkedHashMap<>();
-        settings.leftOut().forEach((name, why) -> reasons.put(name, "the profile's value is ignored, because " + why));
+        settings.leftOut().forEach((name, why) -> reasons.put(name, "the production profile's value is ignored, "
+                + "because " + why));
         if (isOrderOverruled()) {
             reasons.put(PortProperties.KEEP_ORDER.name(), "the queue has BOTHRESH(" + threshold + "), so waiting "
-                    + "messages are put back at its end; set BOTHRESH(0) to keep the order");
+                    + "messages are put back at its end. Set BOTHRESH(0) to keep the order");
         } else if (isOrderImplied() && isOrderChosen()) {
             reasons.put(PortProperties.KEEP_ORDER.name(), "no message can pass one that waits on a topic or behind a "
                     + "wrapped adapter");

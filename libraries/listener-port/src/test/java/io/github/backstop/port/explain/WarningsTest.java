@@ -106,14 +106,14 @@ class WarningsTest {
     @Test
     void withoutAnyQueueTheFirstWarningAsksForABackoutQueue() {
         assertThat(explain("BOQNAME= DEADQ=").warnings().get(0).line()).isEqualTo("NO_BACKOUT_QUEUE: there is no "
-                + "backout queue, and no other queue accepts the message, so it stops the port; "
+                + "backout queue, and no other queue accepts the message, so it stops the port. Fix: "
                 + "ALTER QLOCAL('ORDERS') BOQNAME('...')");
     }
 
     @Test
     void aWarningSaysWhatHelps() {
         assertThat(explain("BOTHRESH=0").warnings().get(0).line()).startsWith("THRESHOLD_ZERO: BOTHRESH is 0")
-                .contains("; set profile=production", "; or ALTER QLOCAL('ORDERS') BOTHRESH(n)");
+                .contains(". Fix: set profile=production", ". Or ALTER QLOCAL('ORDERS') BOTHRESH(n)");
     }
 
     /** S1: the queue is its own backout queue. */

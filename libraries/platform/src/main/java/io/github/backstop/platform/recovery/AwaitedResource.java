@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.platform.recovery;
 
+import io.github.backstop.common.log.Sentences;
 import io.github.backstop.common.privacy.Sentence;
 
 /**
@@ -23,7 +24,7 @@ public record AwaitedResource(String name, String reason, String outline, String
             "restart the server while its databases and queue managers are reachable");
     static final AwaitedResource UNKNOWN = new AwaitedResource("an unknown resource",
             "it has been running for more than a minute",
-            "a thread dump shows what \"Recovery Helper Thread\" or \"JTS Resync Thread\" waits for; make that "
+            "a thread dump shows what \"Recovery Helper Thread\" or \"JTS Resync Thread\" waits for. Make that "
                     + "reachable, or else restart the server");
 
     private AwaitedResource(String name, String ownWords, String remedy) {
@@ -45,7 +46,7 @@ public record AwaitedResource(String name, String reason, String outline, String
     public Sentence description() {
         Sentence why = reason.equals(outline) ? Sentence.of(reason)
                 : Sentence.ofFailure(reason, "the last attempt: " + reason, outline);
-        return hasMarker() ? why.between(summary() + "; " + remedy + "; the last attempt failed with ", "")
-                : why.between(summary() + "; ", "; " + remedy);
+        return hasMarker() ? why.between(Sentences.join(summary(), remedy, "the last attempt failed with "), "")
+                : why.between(summary() + " (", "). " + Sentences.capital(remedy));
     }
 }

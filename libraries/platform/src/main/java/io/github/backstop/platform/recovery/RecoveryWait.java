@@ -48,15 +48,15 @@ public final class RecoveryWait implements AutoCloseable {
     }
 
     private static RecoveryWait forResource(String resource, String access) {
-        return new RecoveryWait(resource, files -> "make it reachable, with " + access + "; to go on without it, "
+        return new RecoveryWait(resource, files -> "make it reachable, with " + access + ". To go on without it, "
                 + "delete " + files + ", and finish its prepared branches by hand before the next restart");
     }
 
     static RecoveryWait forNodeId(SavedNodeId crashed) {
         return new RecoveryWait(AwaitedResource.NODE_ID + crashed.id(), file -> "if this server has replaced that one "
                 + "and has its transaction log, restart it with the old name, or the transaction service's property "
-                + "xa-servername=" + crashed.host() + "; if it is a copy of a server that still runs, delete " + file
-                + " instead, and leave that server's branches alone; if the log is lost, delete that file, and finish "
+                + "xa-servername=" + crashed.host() + ". If it is a copy of a server that still runs, delete " + file
+                + " instead, and leave that server's branches alone. If the log is lost, delete that file, and finish "
                 + "the prepared branches by hand");
     }
 

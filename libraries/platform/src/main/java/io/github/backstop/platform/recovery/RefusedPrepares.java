@@ -65,8 +65,8 @@ public final class RefusedPrepares {
     /** The brackets show where a command ends. */
     public static String explain(String consequence, List<? extends Gap> gaps) {
         return CANNOT_RECOVER + ", " + consequence + ": " + gaps.stream()
-                .map(gap -> heading(gap) + gap.text() + "; fix: " + gap.remedy() + "]").collect(Collectors.joining(" "))
-                + "; a server whose data may be lost can have the system property " + SETTING + "=true instead";
+                .map(gap -> heading(gap) + gap.text() + ". Fix: " + gap.remedy() + "]").collect(Collectors.joining(" "))
+                + ". A server whose data may be lost can have the system property " + SETTING + "=true instead";
     }
 
     /** Returns whether a text of {@link #explain} has this gap. */

@@ -22,7 +22,7 @@ record PortExplanation(ListenerPort port) {
         boolean atMessage = Condition.valueOf(port.health().condition()) == Condition.RETRYING;
         return "The port has been " + (atMessage ? "waiting at a failed message" : "paused by an outage") + " since "
                 + pause.since() + ". " + pause.nextAttempt()
-                        .map(at -> "The next attempt is at " + at + ".").orElse("An attempt is running.")
+                        .map(at -> "It tries again at " + at + ".").orElse("It is trying again now.")
                 + " Cause: " + pause.cause() + ".";
     }
 }

@@ -80,7 +80,7 @@ class RestrictedSiteTest {
         site.start(factory(), Map.of("backstop.recovery-interval", "1"), Simple.class);
 
         ListenerPortMXBean port = Ports.awaitState("orders", "RECOVERING");
-        assertThat(port.getReason()).contains("2537", "a channel instance was refused", "MAXINSTC");
+        assertThat(port.getReason()).contains("2537", "A channel instance was refused", "MAXINSTC");
         site.queueManager.mqsc("ALTER CHANNEL(APP) CHLTYPE(SVRCONN) MAXINSTC(9)");
 
         Ports.awaitState("orders", "STARTED");

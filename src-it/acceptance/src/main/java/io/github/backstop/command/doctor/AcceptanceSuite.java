@@ -86,7 +86,7 @@ public final class AcceptanceSuite {
             }
         } catch (MQException e) {
             report.require(Finding.error("the remaining probes", Finding.NOT_TRIED + MqFailure.advised(e).whole()
-                    + (e.getReason() == CMQC.MQRC_UNKNOWN_OBJECT_NAME ? "; apply acceptance.mqsc, which defines "
+                    + (e.getReason() == CMQC.MQRC_UNKNOWN_OBJECT_NAME ? ". Apply acceptance.mqsc, which defines "
                             + settings : "")));
         }
     }
@@ -109,7 +109,7 @@ public final class AcceptanceSuite {
             new ScratchQueues(manager, authorities).reclaim(queue).ifPresent(report::require);
             if (!queue.backoutQueue().startsWith(settings.queue(""))) {
                 report.require(Finding.error(ScratchQueues.SUBJECT, queue.name() + " has a BOQNAME outside " + settings
-                        + "; apply acceptance.mqsc"));
+                        + ". Apply acceptance.mqsc"));
             }
         }
         return probes;
@@ -132,7 +132,7 @@ public final class AcceptanceSuite {
             List<String> grants = SuiteSubscriptions.missingGrants(topic, grantee);
             if (!grants.isEmpty()) {
                 report.require(Finding.error("subscriptions", "the user has no grant on the queues of the suite's two "
-                        + "subscriptions, which stay; grant this, and run again", grants.toArray(String[]::new)));
+                        + "subscriptions, which stay. Grant this, and run again", grants.toArray(String[]::new)));
                 return;
             }
             managedQueues(topic, avoidance);

@@ -139,7 +139,7 @@ class AdminConsoleIT {
                 "rename it to channel");
         assertThat(backstop("apply", PORT)).contains("no property halfOpenAftr");
         installation.logIn(Installation.OPERATOR, PORT_PAGE);
-        browser.awaitText("#dropped", "rename it to halfOpenAfter");
+        browser.awaitText("#dropped", "Rename it to halfOpenAfter");
         server.asadmin("set", "resources.admin-object-resource.lp/orders.property.halfOpenAftr=");
     }
 

@@ -5,6 +5,7 @@ import com.ibm.mq.MQException;
 import com.ibm.mq.MQQueueManager;
 import com.ibm.mq.constants.CMQC;
 import io.github.backstop.common.log.Counted;
+import io.github.backstop.common.log.Sentences;
 import io.github.backstop.connector.authority.Authority;
 import io.github.backstop.connector.authority.AuthorityProbe;
 import io.github.backstop.connector.authority.Feature;
@@ -53,7 +54,7 @@ final class QueueChecks {
                 }
                 QueueFill fill = new QueueFill(queue.depth(), queue.maxDepth());
                 if (fill.isHigh()) {
-                    report.accept(Finding.warning(subject, "it " + fill.text() + "; " + QueueFill.DANGER,
+                    report.accept(Finding.warning(subject, Sentences.join("it " + fill.text(), QueueFill.DANGER),
                             enlarge(queue)));
                 }
                 ports.run(name, queue, deadLetterQueue);
@@ -66,7 +67,8 @@ final class QueueChecks {
         int needed = Math.min(longestInput + DEAD_LETTER_HEADER_LENGTH, LARGEST_MAXMSGL);
         if (manager.getMaximumMessageLength() < needed) {
             report.accept(Finding.warning("message size", "this connection takes " + manager.getMaximumMessageLength()
-                    + " bytes. The longest input message needs " + needed + " as a dead letter",
+                    + " bytes. The longest input message needs " + needed + " as a dead letter. Such a message could "
+                    + "not be moved there",
                     "ALTER QMGR MAXMSGL(" + needed + ")",
                     mqsc.onChannel("ALTER", "CHLTYPE(SVRCONN) MAXMSGL(" + needed + ")")));
         }
@@ -90,10 +92,11 @@ final class QueueChecks {
                     : Finding.warning(subject, "BOQNAME is blank, so only a dead-letter queue can take poison", fix));
         } else if (name.equals(deadLetterQueue)) {
             report.accept(Finding.warning(subject, "BOQNAME is the dead-letter queue, where its messages arrive "
-                    + "without an MQDLH", fix));
+                    + "without an MQDLH. They are mixed with dead letters, and cannot be redriven", fix));
         } else if (target(Resource.BACKOUT, name, queue.maxLength())
                 .filter(target -> target.name().equals(queue.name())).isPresent()) {
-            report.accept(Finding.error(subject, "BOQNAME leads back to the queue itself", fix));
+            report.accept(Finding.error(subject, "BOQNAME leads back to the queue itself. A poison message would be "
+                    + "delivered for ever", fix));
         }
     }
 
@@ -122,12 +125,14 @@ final class QueueChecks {
         Optional<QueueAttributes> target = open(subject, name, resource, needed);
         target.ifPresent(queue -> {
             if (queue.depth() >= queue.maxDepth()) {
-                report.accept(Finding.error(subject, "it is full, with " + Counted.messages(queue.depth()),
+                report.accept(Finding.error(subject, "it is full, with " + Counted.messages(queue.depth()) + ". It "
+                        + "takes no further message",
                         enlarge(queue)));
             }
             if (queue.maxLength() < needed) {
                 report.accept(Finding.warning(subject, "it takes messages of " + queue.maxLength()
-                        + " bytes. The longest input message needs " + needed, queue.alter("MAXMSGL(" + needed + ")")));
+                        + " bytes. The longest input message needs " + needed + ". Such a message could not be moved "
+                        + "there", queue.alter("MAXMSGL(" + needed + ")")));
             }
         });
         return target;
@@ -176,14 +181,15 @@ final class QueueChecks {
         }
         if (input ? queue.getInhibited() : queue.putInhibited()) {
             String verb = input ? "GET" : "PUT";
-            report.accept(Finding.error(subject, name + " has " + verb + "(DISABLED)",
+            report.accept(Finding.error(subject, name + " has " + verb + "(DISABLED). Each " + verb + " fails",
                     queue.alter(verb + "(ENABLED)")));
         }
         if (!queue.baseQueue().isEmpty()) {
             return resolve(subject, queue.baseQueue(), input);
         }
         if (!queue.isLocal()) {
-            report.accept(Finding.warning(subject, name + " is on another queue manager. Check its limits there"));
+            report.accept(Finding.warning(subject, name + " is on another queue manager. Its limits were not checked. "
+                    + "Check them there"));
             return Optional.empty();
         }
         return Optional.of(queue);
