@@ -57,7 +57,7 @@ class ActivationValuesTest {
     void aVariableConcurrencyBesideAPoolDepthIsLeftToTheUser() throws IOException {
         assertThat(input.migrate(input.write("server.xml",
                 SERVER.formatted("", "maxConcurrency='${n}' maxPoolDepth='8'", "", ""))))
-                .contains("had maxConcurrency=${n}. Keep maxPoolDepth at or below it");
+                .contains("had maxConcurrency=${n}. The port takes its number of sessions");
     }
 
     @ParameterizedTest

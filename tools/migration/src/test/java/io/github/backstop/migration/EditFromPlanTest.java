@@ -87,7 +87,8 @@ class EditFromPlanTest {
     @Test
     void oneEnvironmentsLimitIsNotWrittenForAll() throws Exception {
         assertThat(migrate("server.xml", SERVER.formatted("maxEndpoints='${n}'", "",
-                "<variable name='n' defaultValue='3'/>"), Plain.class)).contains("Keep maxPoolDepth at or below it");
+                "<variable name='n' defaultValue='3'/>"), Plain.class)).contains("Keep maxPoolDepth at or below that "
+                        + "limit");
         assertThat(sessions(input.written("edited/server.xml"))).isEqualTo("maxPoolDepth=10");
     }
 

@@ -39,7 +39,7 @@ class ProductionProfileTest {
                 <jmsActivationSpec id='a'><properties.wmqJms destinationRef='in'/></jmsActivationSpec></server>"""),
                 "--profile=production");
 
-        assertThat(report).contains("keeps reconnectionRetryCount, which overrides the profile");
+        assertThat(report).contains("keeps reconnectionRetryCount, which overrides the production profile");
         assertThat(input.written("edited/server.xml")).contains("profile=\"production\"")
                 .doesNotContain("maximumRetries", "reconnectionRetryInterval");
         assertThat(input.written("production.mqsc").lines()).allMatch(line -> line.matches("|\\*.*|DISPLAY QMGR.*"))

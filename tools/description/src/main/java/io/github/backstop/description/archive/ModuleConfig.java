@@ -56,7 +56,7 @@ public record ModuleConfig(String path, List<BeanBinding> beans, List<Reference>
 
     ModuleConfig mappedElsewhere() {
         return new ModuleConfig(path, List.of(), List.of(), Map.of(), Map.of(), files, List.of(new Note(source,
-                "is mapped to " + targets + " only and gets no bindings here. Remove it from this server's copy")),
+                "is mapped to " + targets + " only. It gets no bindings here. Remove it from this server's copy")),
                 targets, source);
     }
 }

@@ -138,7 +138,7 @@ final class ModuleReader {
             if (binding.name().equals("message-driven") && !listeners.names().contains(binding.get("name"))
                     && !listeners.otherListeners().contains(binding.get("name"))) {
                 notes.add(new Note(binding.source(), "has no message-driven bean " + binding.get("name")
-                        + ", so this binding is ignored, as it is by Liberty"));
+                        + ". This binding is ignored, as it is by Liberty. Correct the name if a bean should have it"));
             } else {
                 all.children().add(binding);
             }
@@ -181,7 +181,7 @@ final class ModuleReader {
         Descriptor stale = files.descriptors.get(base + (xmi ? ".xml" : ".xmi"));
         if (stale != null) {
             notes.add(new Note(stale.source(), "has a binding file that is ignored, as it is by WebSphere: a module "
-                    + "of this version is bound by " + name));
+                    + "of this version is bound by " + name + ". Move any binding that you need into that file"));
         }
         Optional<XmlElement> root = parse(name);
         if (root.isEmpty()) {

@@ -203,7 +203,8 @@ final class ReferenceReader {
         List<Reference> stale = references.stream()
                 .filter(reference -> !reference.bean().isEmpty() && !beans.contains(reference.bean())).toList();
         stale.forEach(reference -> notes.add(new Note(reference.source(), "binds reference " + reference.name()
-                + " of bean " + reference.bean() + ", which it does not have. The binding is left out")));
+                + " of bean " + reference.bean() + ", which it does not have. The binding is left out. Correct the "
+                + "name if the bean needs it")));
         references.removeAll(stale);
     }
 
@@ -255,7 +256,8 @@ final class ReferenceReader {
                 continue;
             } else if (name.isEmpty() || resource.isEmpty()) {
                 notes.add(new Note(binding.source(), "has a binding (" + name + resource + ") without a JNDI name, or "
-                        + "for a reference that its descriptor lacks. Fix it"));
+                        + "for a reference that its descriptor lacks. The binding is left out. Correct it if the code "
+                        + "uses that reference"));
                 continue;
             }
             Optional<Declaration> declared = Optional.ofNullable(unbound.remove(JndiNames.inEnvironment(name)));

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.migration.cell;
 
+import io.github.backstop.common.log.Sentences;
 import io.github.backstop.description.application.EnvironmentVariable;
 import io.github.backstop.description.application.Origin;
 import io.github.backstop.description.archive.Secrets;
@@ -31,6 +32,8 @@ final class InputVariables {
             + "|providerVersion|\\w+(Interval|Timeout)|resourceAdapter|transactionSupport");
     /** What secrets.env can hold for a shell and for Liberty alike. */
     private static final Pattern PLAIN = Pattern.compile("[\\w./:,-]*");
+    private static final String FIXED = ". The new files no longer follow that variable. Check the value for each "
+            + "environment";
     private static final int DEEPEST = 20;
     private static final int LONGEST = 32_768;
 
@@ -105,7 +108,7 @@ final class InputVariables {
             Definition definition = definitions.apply(body);
             Optional<String> value = valueOf(body, 0).filter(known -> !isSecret(definition));
             value.ifPresent(known -> taken.add(note(at, "has ${" + body + "} in " + what + ", which the migration must "
-                    + "know; " + known + " is taken, " + definition.place() + unread(definition.fixed()))));
+                    + "know. It takes " + known + ", " + definition.place() + unread(definition.fixed()) + FIXED)));
             return value.orElseGet(() -> variable(definition, "${" + body + "}", at));
         });
     }
@@ -119,8 +122,8 @@ final class InputVariables {
             }
             if (inlined.putIfAbsent(body, "${" + body + "}") == null) { // what a circular reference finds
                 inlined.put(body, keep(definition.value(), at, depth + 1));
-                taken.add(note(at, "has ${" + body + "}, whose value secrets.env cannot hold; " + definition.value()
-                        + " is taken, " + definition.place()));
+                taken.add(note(at, "has ${" + body + "}, whose value secrets.env cannot hold. It is replaced by "
+                        + definition.value() + ", " + definition.place() + FIXED));
             }
             return inlined.get(body);
         });
@@ -213,7 +216,7 @@ final class InputVariables {
         kept.forEach((key, variable) -> {
             if (!secrets.contains(key) && !variable.shown().isEmpty()) {
                 notes.add(note(variable.source(), "has " + variable.shown() + ", which is " + variable.name()
-                        + " in secrets.env; " + describe(variable.places())).withBrief(step(variable)));
+                        + " in secrets.env. " + describe(variable.places())).withBrief(step(variable)));
             }
         });
         return notes;
@@ -221,10 +224,10 @@ final class InputVariables {
 
     private String describe(Map<String, String> places) {
         if (places.isEmpty()) {
-            return "no file that was read has its value, so fill it in";
+            return "No file that was read has its value. Fill it in";
         }
-        return isFilledIn(places) ? "it is filled in with " + found(places) + ". Set it for each environment"
-                + unread(false) : "fill it in. It was " + found(places) + unread(false);
+        return isFilledIn(places) ? "It is filled in with " + found(places) + ". Set it for each environment"
+                + unread(false) : "Fill it in. It was " + found(places) + unread(false);
     }
 
     /** Variables whose values come from one place get the same words, so that the report can join them. */
@@ -248,7 +251,7 @@ final class InputVariables {
     }
 
     private String unread(boolean fixed) {
-        return fixed ? "" : "; " + notRead + " were not read";
+        return fixed ? "" : ". " + Sentences.capital(notRead) + " were not read";
     }
 
     private static Origin.Note note(Source at, String text) {

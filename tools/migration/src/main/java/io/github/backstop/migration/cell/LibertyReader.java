@@ -59,7 +59,7 @@ final class LibertyReader {
 
     Cell read(List<Application> applications) throws UnreadableInputException {
         config.missing.forEach(include -> server.note(include.source(), "includes " + include.get("location")
-                + ", which was not found, so nothing of it is converted. Put it there and migrate again"));
+                + ", which was not found. Nothing of it is converted. Put it there and migrate again"));
         server.notes.addAll(config.places.notes);
         server.notes.addAll(config.notes);
         adapters();
@@ -73,7 +73,8 @@ final class LibertyReader {
                     + config.missing.get(0).get("location") + " was not found"));
         }
         if (specifications.isEmpty() && !adapterValues.isEmpty()) {
-            server.note(server.source, "sets " + adapterValues + " for activation specifications, but has none");
+            server.note(server.source, "sets " + adapterValues + " for activation specifications, but has none. Those "
+                    + "values are not carried over. If a bean needs them, set them on its port");
         }
         List<Application> bound = new ArrayList<>(ServerInput.rebind(applications, this::bind));
         bound.addAll(missingApplications(bound));
@@ -150,7 +151,7 @@ final class LibertyReader {
         defined.stream().filter(adapter -> ibms.contains(id(adapter)) && !hasIbmsName(adapter))
                 .forEach(adapter -> ofOtherProviders.add(adapter.source().file()));
         ofOtherProviders.forEach(file -> server.note(new Source(file, 1), "has another provider's adapter under the id "
-                + "of IBM's, so this file is neither converted nor edited"));
+                + "of IBM's. This file is neither converted nor edited. Change it by hand"));
     }
 
     private static String id(XmlElement adapter) {
@@ -190,8 +191,8 @@ final class LibertyReader {
                     String other = values.put("userName", user);
                     if (other != null && !other.isEmpty() && !other.equals(user)) {
                         server.note(element.source(), "gives " + jndiName(element) + " both userName=" + other
-                                + " and the " + name + " of " + user + ", but the new factory has one user. Give "
-                                + user + " the same authorities");
+                                + " and the " + name + " of " + user + ", but the new factory has one user. All its "
+                                + "connections log in as " + user + ". Give " + user + " the same authorities");
                     }
                     String password = value("password", data);
                     values.put("password", password.equals(Secrets.HIDDEN) && !data.get("id").isEmpty()
@@ -286,8 +287,8 @@ final class LibertyReader {
         List<BeanBinding> beans = new ArrayList<>();
         for (String id : unused) {
             Source source = server.resources.get(id).source();
-            server.note(source, "has activation specification " + id + ", but its bean was not given. Pass the "
-                    + "application with --ear to check and convert it, and to apply the bean's own properties");
+            server.note(source, "has activation specification " + id + ", but its bean was not given. The bean's own "
+                    + "properties are not known. Pass the application with --ear, to check and convert it");
             XmlElement adapter = deployments.adapterOf(id).orElse(new XmlElement("", source));
             beans.add(bind(new BeanBinding("", "", id.replaceFirst(".*/(?=.)", ""), "", id, false, "", List.of(),
                     source, adapter.get("destination-binding-name"), adapter.get("activation-spec-auth-alias"),

@@ -41,6 +41,7 @@ final class LibertyVariables {
     private static final TextFormat VALUE = new TextFormat("a variable of Liberty", TextFormat.MIB, 65_536, "", false);
     private static final Pattern DIRECTORY =
             Pattern.compile("(wlp|server|shared|usr)\\.[a-z.]*dir|wlp\\.server\\.name");
+    private static final String UNKNOWN = ". Such values are not known to the migration. Check them in secrets.env";
     private static final int DEEPEST = 10;
 
     private record Value(String text, String place) { }
@@ -85,7 +86,7 @@ final class LibertyVariables {
         try {
             put(files, name, TextReader.readString(file, VALUE).strip(), file);
         } catch (IOException e) {
-            note(file, "has a variable that is not read: " + e.getMessage());
+            note(file, "has a variable that is not read: " + e.getMessage() + UNKNOWN);
         }
     }
 
@@ -104,13 +105,14 @@ final class LibertyVariables {
         String text = read(file);
         boolean expands = text.lines().anyMatch(line -> line.matches("#\\s*enable_variable_expansion\\s*"));
         if (expands) {
-            note(file, "has a server.env that a shell expands. Its values with $, quotes or backslashes are not read");
+            note(file, "has a server.env that a shell expands. Its values with $, quotes or backslashes are not read"
+                    + UNKNOWN);
         }
         text.lines().filter(line -> !line.startsWith("#") && line.indexOf('=') > 0).map(line -> line.split("=", 2))
                 .filter(pair -> !expands || !pair[1].matches(".*[$`'\"\\\\].*"))
                 .forEach(pair -> put(environment, pair[0].strip(), pair[1], file));
         if (environment.containsKey("VARIABLE_SOURCE_DIRS")) {
-            note(file, "sets VARIABLE_SOURCE_DIRS, whose directories are not read. Only variables/ is");
+            note(file, "sets VARIABLE_SOURCE_DIRS, whose directories are not read, apart from variables/" + UNKNOWN);
         }
     }
 
@@ -126,7 +128,7 @@ final class LibertyVariables {
             if (other.isPresent()) {
                 bootstrap(other.get(), depth + 1);
             } else {
-                note(file, "has bootstrap.include=" + XmlFile.oneLine(include) + ", which is not read");
+                note(file, "has bootstrap.include=" + XmlFile.oneLine(include) + ", which is not read" + UNKNOWN);
             }
         }
         own.forEach((name, value) -> put(properties, name, value, file));

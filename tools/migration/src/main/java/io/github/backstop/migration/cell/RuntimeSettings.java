@@ -36,7 +36,7 @@ final class RuntimeSettings {
     void timeout(String value, String maximum, int fallback, String whose, Source at) {
         if (!value.matches("\\d{0,9}") || !maximum.matches("\\d{0,9}")) {
             note(at, "has the transaction timeout " + (value + " " + maximum).strip() + ", which is not a known number "
-                    + "of seconds. Set transactionTimeout in backstop.yaml, or the new server gets 120");
+                    + "of seconds. The new server gets 120. Set transactionTimeout in backstop.yaml");
             return;
         }
         int seconds = value.isEmpty() ? fallback : Integer.parseInt(value);
@@ -57,14 +57,15 @@ final class RuntimeSettings {
                 : name.matches("[\\w.-]+") ? obstacle(name, value) : "its name has special characters";
         if (!reason.isEmpty()) {
             lose(name, TargetServer.ALL);
-            note(at, "has the JVM property " + name + ", which is not carried over: " + reason);
+            note(at, "has the JVM property " + name + ", which is not carried over: " + reason + ". Set it on the new "
+                    + "server if an application reads it");
             return;
         }
         properties.put(name, value);
         if (STARTUP.matcher(name).matches()) {
             lose(name, TargetServer.LIBERTY.others());
-            note(at, "has the JVM property " + name + "=" + value + ", which only liberty-jvm.options sets. Add it to "
-                    + "Payara's JVM options or WildFly's JAVA_OPTS");
+            note(at, "has the JVM property " + name + "=" + value + ", which only liberty-jvm.options sets. Payara and "
+                    + "WildFly start without it. Add it to Payara's JVM options or WildFly's JAVA_OPTS");
         }
     }
 
@@ -82,7 +83,8 @@ final class RuntimeSettings {
     void leave(List<String> jndiNames, String reason, Source at) {
         jndiNames.forEach(names::remove);
         jndiNames.forEach(name -> lose(name, TargetServer.ALL));
-        note(at, "has the name binding " + jndiNames.get(0) + ", which is not carried over: " + reason);
+        note(at, "has the name binding " + jndiNames.get(0) + ", which is not carried over: " + reason + ". A lookup "
+                + "of that name fails. Bind it on the new server if an application needs it");
     }
 
     private static String obstacle(String name, String value) {

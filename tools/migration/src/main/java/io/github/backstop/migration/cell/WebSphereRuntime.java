@@ -27,18 +27,20 @@ final class WebSphereRuntime {
                 transactions.source());
         if (!value(transactions, "transactionLogDirectory").isEmpty()) {
             settings.note(transactions.source(), "has transactionLogDirectory="
-                    + value(transactions, "transactionLogDirectory") + ", which is not carried over. Let WebSphere "
-                    + "end its transactions, and keep the new server's log on storage that is as safe");
+                    + value(transactions, "transactionLogDirectory") + ", which is not carried over. The new server "
+                    + "keeps its log in its own directory, and cannot finish WebSphere's transactions. Let WebSphere "
+                    + "end them, and keep the new server's log on storage that is as safe");
         }
         if (transactions.get("acceptHeuristicHazard").equals("true")) {
-            settings.note(transactions.source(), "has acceptHeuristicHazard=true, which is not carried over. Check "
-                    + "how the new server treats a resource without XA in a transaction with others");
+            settings.note(transactions.source(), "has acceptHeuristicHazard=true, which is not carried over. The new "
+                    + "server has its own rule. Check how it treats a resource without XA in a transaction with "
+                    + "others");
         }
         server.descendants("jvmEntries").forEach(this::jvm);
         server.descendants("environment").forEach(entry -> {
             settings.lose(entry.get("name"), TargetServer.ALL);
             settings.note(entry.source(), "sets the environment variable " + entry.get("name")
-                    + ", which is not carried over. Set it for the new server");
+                    + ", which is not carried over. Code that reads it finds no value. Set it for the new server");
         });
     }
 

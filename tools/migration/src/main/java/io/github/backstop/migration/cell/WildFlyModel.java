@@ -109,8 +109,9 @@ final class WildFlyModel {
     /** Notes a system property that only some servers of a domain have. No value of that name is then taken. */
     void groupProperty(String name, String owner, Source source) {
         groupProperties.add(name);
-        problems.merge(source, "sets the system property " + name + " for " + owner + ", which is not read",
-                (earlier, later) -> earlier + "; it " + later);
+        problems.merge(source, "sets the system property " + name + " for " + owner + ", which is not read. Enter its "
+                + "value in secrets.env",
+                (earlier, later) -> earlier + ". It also " + later);
     }
 
     /** Takes the inside of <code>${name,other:default}</code>. */

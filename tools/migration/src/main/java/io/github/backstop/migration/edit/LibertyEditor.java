@@ -122,8 +122,8 @@ public final class LibertyEditor implements ConfigEditor {
             } else if (element.name.equals("jmsActivationSpec")) {
                 specifications.computeIfAbsent(element.get("id"), id -> new ArrayList<>()).add(at);
             } else if (properties(at).findAny().isPresent() && !element.name.startsWith("jms")) {
-                note(at, "uses IBM's adapter in the element " + element.name + ". Backstop needs a jmsActivationSpec, "
-                        + "jmsConnectionFactory, jmsQueue or jmsTopic");
+                note(at, "uses IBM's adapter in the element " + element.name + ". Backstop does not work in that "
+                        + "element. Replace it by a jmsActivationSpec, jmsConnectionFactory, jmsQueue or jmsTopic");
             }
             properties(at).forEach(properties -> convert(at, properties));
             Stream.concat(Stream.of(element), element.descendants()).filter(one -> !one.setting(PROVIDERS).isEmpty())
@@ -184,7 +184,8 @@ public final class LibertyEditor implements ConfigEditor {
             for (String name : properties.attributeNames()) {
                 String value = properties.get(name);
                 if (LibertyDuration.isDuration(name) && value.contains("${")) {
-                    note(at, "has " + name + "=" + value + ". Give that variable milliseconds without a unit");
+                    note(at, "has " + name + "=" + value + ". Backstop refuses a duration with a unit. Give that "
+                            + "variable milliseconds without a unit");
                 } else if (LibertyDuration.isDuration(name)) {
                     properties.set(name, LibertyDuration.millis(value));
                 } else if (name.equalsIgnoreCase("subscriptionDurability") && value.endsWith("Shared")) {
@@ -195,7 +196,7 @@ public final class LibertyEditor implements ConfigEditor {
                             + "reconnectionRetryCount");
                 }
                 if (production && ProductionProfile.isOverriddenBy(name)) {
-                    note(at, "keeps " + name + ", which overrides the profile. Remove it");
+                    note(at, "keeps " + name + ", which overrides the production profile. Remove it");
                 }
             }
         }
@@ -286,13 +287,14 @@ public final class LibertyEditor implements ConfigEditor {
         }
 
         private void noteLimit(Located at) {
-            note(at, "has maxEndpoints=" + at.element().setting(LIMIT) + ". Keep maxPoolDepth at or below it, here "
-                    + "and in each bean");
+            note(at, "has maxEndpoints=" + at.element().setting(LIMIT) + ". The port takes its number of sessions from "
+                    + "maxPoolDepth. Keep maxPoolDepth at or below that limit, here and in each bean");
         }
 
         private void noteConcurrency(Located at) {
-            properties(at).forEach(own -> note(at, "had maxConcurrency=" + own.setting(CONCURRENCY)
-                    + ". Keep maxPoolDepth at or below it, here and in each bean"));
+            properties(at).forEach(own -> note(at, "had maxConcurrency=" + own.setting(CONCURRENCY) + ". The port "
+                    + "takes its number of sessions from maxPoolDepth. Keep maxPoolDepth at or below that limit, here "
+                    + "and in each bean"));
         }
 
         private void addDefault(List<Located> parts, String name, String value) {
@@ -306,8 +308,8 @@ public final class LibertyEditor implements ConfigEditor {
 
         private void noteIfConditional(List<Located> parts, List<Located> setters, String name, String value) {
             if (setters.size() < parts.size() && setters.stream().allMatch(at -> at.file().conditional())) {
-                note(setters.get(0), "sets " + name + " only where this file is included. Elsewhere, set it to "
-                        + value + " as on IBM's adapter");
+                note(setters.get(0), "sets " + name + " only where this file is included. Elsewhere, Backstop's own "
+                        + "default applies. There, set it to " + value + " as on IBM's adapter");
             }
         }
 

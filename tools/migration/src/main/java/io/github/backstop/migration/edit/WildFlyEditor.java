@@ -88,7 +88,7 @@ public final class WildFlyEditor implements ConfigEditor {
                     || (production && ProductionProfile.isOverriddenBy(name))).sorted().forEach(name -> notes.add(
                     new Origin.Note(main.getFileName(), adapter.line(), "keeps " + name + (name.startsWith("startup")
                             ? ", which has no effect. A port retries a failed start by reconnectionRetryCount"
-                            : ", which overrides the profile. Remove it"))));
+                            : ", which overrides the production profile. Remove it"))));
         }
         return Edits.of(main.getParent(), changed, "replace IBM's archive under its own name: " + adapters.stream()
                 .map(adapter -> "deploy --force " + deployment(adapter, namespace)).distinct()

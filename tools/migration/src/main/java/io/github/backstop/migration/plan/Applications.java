@@ -78,7 +78,7 @@ final class Applications {
         findings.add(Kind.REFERENCE, reference.source(), subject + " binds reference " + reference.name() + " to "
                 + reference.jndiName() + (reference.alias().isEmpty() ? "" : " with alias " + reference.alias())
                 + (isolation.isEmpty() ? "" : " at " + isolation)
-                + ", which is not an IBM MQ resource or a data source of this server. "
+                + ", which is not an IBM MQ resource or a data source of this server. It is not created. "
                 + (bind ? "Create it under that name before you deploy" : "If it is a resource, create and bind it"));
         return bind ? Optional.of(new BoundReference(reference, reference.jndiName(), Target.OTHER)) : Optional.empty();
     }

@@ -114,7 +114,8 @@ final class Attributes {
     }
 
     void reportRefusals(List<Refusal> refusals) {
-        refusals.forEach(refusal -> report(Kind.VALUE_NOT_ALLOWED, "has " + refusal));
+        refusals.forEach(refusal -> report(Kind.VALUE_NOT_ALLOWED, "has " + refusal + ". It cannot be used like that. "
+                + "Correct the value, and migrate again"));
     }
 
     void reportRemaining() {

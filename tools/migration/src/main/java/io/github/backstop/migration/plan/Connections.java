@@ -43,8 +43,8 @@ final class Connections {
         put(properties, "transportType", transport);
         put(properties, "arbitraryProperties", from.take("arbitraryProperties"));
         if (transport.startsWith("BINDINGS")) {
-            from.report(Kind.EXTERNAL_FILE, "has transportType=" + transport + ". Put IBM's mqjbnd library on the new "
-                    + "server's java.library.path");
+            from.report(Kind.EXTERNAL_FILE, "has transportType=" + transport + ". Bindings mode needs IBM's native "
+                    + "library mqjbnd. Put that on the new server's java.library.path");
         }
         return properties;
     }
@@ -54,10 +54,11 @@ final class Connections {
         String transport = from.take("transportType");
         if (!transport.equals("CLIENT") && !(hasAddress && transport.matches("|BINDINGS_THEN_CLIENT"))) {
             from.report(Kind.BINDINGS_TRANSPORT, "has transportType " + (transport.isEmpty() ? "BINDINGS" : transport)
-                    + " and becomes a client connection. Set hostName, port and channel of a server connection "
-                    + "channel, or transportType=BINDINGS if the queue manager is on the new server's host");
+                    + " and becomes a client connection. That may reach no queue manager. Set hostName, port and "
+                    + "channel of a server connection channel, or transportType=BINDINGS if the queue manager is on "
+                    + "the new server's host");
         } else if (!hasAddress) {
-            from.report(Kind.NOT_FOUND, "names no host, which means localhost. Set hostName");
+            from.report(Kind.NOT_FOUND, "names no host. It connects to localhost. Set hostName");
         }
     }
 
@@ -74,7 +75,8 @@ final class Connections {
         if (port.isEmpty() || port.contains("${") || Numbers.isIn(port, 1, 65_535)) {
             put(properties, "port", port);
         } else {
-            from.report(Kind.VALUE_NOT_ALLOWED, "has port=" + port + ", which is not 1 to 65535. It is left out");
+            from.report(Kind.VALUE_NOT_ALLOWED, "has port=" + port + ", which is not 1 to 65535. It is left out, so "
+                    + "the default 1414 applies. Set port");
         }
     }
 }

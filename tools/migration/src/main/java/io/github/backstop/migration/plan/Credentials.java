@@ -52,8 +52,8 @@ final class Credentials {
             } else if (origin.isUnresolved(value) || value.equals(Secrets.HIDDEN)) {
                 secrets.put(name, placeholder(jndiName + "_" + name, name + " of " + from.subject(), value));
                 from.report(Kind.VARIABLE, "has " + name + "=" + value + ", which "
-                        + (value.equals(Secrets.HIDDEN) ? "holds a secret" : "cannot be resolved") + ". Fill in "
-                        + secrets.get(name).variable() + " in secrets.env");
+                        + (value.equals(Secrets.HIDDEN) ? "holds a secret" : "cannot be resolved") + ". It becomes a "
+                        + "variable. Fill in " + secrets.get(name).variable() + " in secrets.env");
             }
         });
         properties.keySet().removeAll(secrets.keySet());
@@ -104,13 +104,14 @@ final class Credentials {
         }
         if (!secrets.isEmpty()) {
             from.reportVariable(Kind.AUTHENTICATION_ALIAS, "signs on with "
-                    + (alias.isEmpty() ? "a secret" : "alias " + alias) + ". Fill in "
+                    + (alias.isEmpty() ? "a secret" : "alias " + alias) + ". No secret is copied. Fill in "
                     + secrets.values().stream().map(Placeholder::variable).toList() + " in secrets.env");
         }
         for (String other : List.of("mapping.authDataAlias", "authDataAlias", "xaRecoveryAuthAlias")) {
             if (!from.peek(other).isEmpty()) {
                 from.report(Kind.AUTHENTICATION_ALIAS, "also has " + other + "=" + from.take(other)
-                        + ", but the new factory has one user. Give that user the same authorities");
+                        + ", but the new factory has one user. That other login is not carried over. Give the "
+                        + "factory's user the same authorities");
             }
         }
     }
@@ -120,8 +121,9 @@ final class Credentials {
         if (from.takeIf("sslType", "NONE") || (from.peek("sslType") + from.peek("sslConfiguration")).isEmpty()) {
             from.withoutEffect("sslType is NONE", "sslConfiguration");
             if (properties.containsKey("sslCipherSuite")) {
-                from.report(Kind.TLS, "uses TLS with the JVM's key stores. Set sslKeyStore and sslTrustStore, or the "
-                        + "new server's javax.net.ssl properties");
+                from.report(Kind.TLS, "uses TLS with the JVM's key stores. The new server's JVM may lack their "
+                        + "certificates. Set sslKeyStore and sslTrustStore, or the new server's javax.net.ssl "
+                        + "properties");
             } else if (!properties.containsKey("ccdtURL")) {
                 dropUnusedTlsSettings(from, properties);
             }
@@ -137,9 +139,9 @@ final class Credentials {
             if (!ssl.keyAlias().isEmpty() && ssl.keyStore().isPresent()) {
                 properties.put("sslKeyAlias", ssl.keyAlias());
             }
-            from.report(Kind.TLS, "uses SSL configuration " + ssl.alias() + ". Copy its key stores to the new server "
-                    + "and fill in their paths and passwords in secrets.env. Its protocol, trust manager and key "
-                    + "manager are replaced by the JVM's");
+            from.report(Kind.TLS, "uses SSL configuration " + ssl.alias() + ". Its key stores are not copied. Copy "
+                    + "them to the new server and fill in their paths and passwords in secrets.env. Its protocol, "
+                    + "trust manager and key manager are replaced by the JVM's");
         });
     }
 
@@ -151,14 +153,15 @@ final class Credentials {
             Placeholder peer = placeholder(jndiName + "_sslPeerName",
                     "distinguished name in the queue manager's certificate, such as CN=QM1, for " + from.subject());
             secrets.put("sslPeerName", peer);
-            from.reportVariable(Kind.TLS, "has no peer name. Fill in " + peer.variable() + " in secrets.env");
+            from.reportVariable(Kind.TLS, "has no peer name. Any trusted certificate could pass for the queue "
+                    + "manager's. Fill in " + peer.variable() + " in secrets.env");
         }
     }
 
     /** The adapter refuses TLS settings that it cannot enforce. */
     private static void dropUnusedTlsSettings(Attributes from, Map<String, String> properties) {
         properties.keySet().stream().filter(name -> name.startsWith("ssl")).toList().forEach(name ->
-                from.report(Kind.TLS, "has " + name + "=" + properties.remove(name) + " but TLS is off, so it "
+                from.report(Kind.TLS, "has " + name + "=" + properties.remove(name) + ", but TLS is off. It "
                         + "connects in clear text as it did in WebSphere. To use TLS, set that and sslCipherSuite"));
     }
 
@@ -178,7 +181,7 @@ final class Credentials {
         }
         if (found.isEmpty()) {
             from.report(Kind.NO_EQUIVALENT, "has " + wanted + ", but security.xml has no such SSL configuration. TLS "
-                    + "stays on, with the JVM's key stores. Set sslKeyStore and sslTrustStore, see "
+                    + "stays on, with the JVM's key stores. Set sslKeyStore and sslTrustStore. See "
                     + "docs/reference/migration.md");
         }
         return found;
@@ -189,7 +192,8 @@ final class Credentials {
         String cipher = enabled.isEmpty() ? ANY_CIPHER : enabled.get(0).replaceFirst("^SSL_(?=.*_AES_)", "TLS_");
         if (enabled.size() != 1) {
             from.report(Kind.TLS, "has " + (enabled.isEmpty() ? "no cipher suite" : "the cipher suites " + enabled)
-                    + " and gets sslCipherSuite=" + cipher + ". If the channel's SSLCIPH names one cipher, set that");
+                    + " and gets sslCipherSuite=" + cipher + ". A channel that demands another cipher refuses the "
+                    + "connection. If the channel's SSLCIPH names one cipher, set that");
         }
         return cipher;
     }

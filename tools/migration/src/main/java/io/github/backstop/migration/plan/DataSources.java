@@ -113,8 +113,9 @@ final class DataSources {
         credentials.unresolved(jndiName, from, properties, secrets);
         Optional<DatabaseVendor> vendor = DatabaseVendor.of(className);
         if (vendor.isEmpty()) {
-            from.report(Finding.Kind.DATA_SOURCE, "has a driver that Backstop does not know. Give it a socket timeout, "
-                    + "and turn on connection validation on Payara and WildFly");
+            from.report(Finding.Kind.DATA_SOURCE, "has a driver that Backstop does not know. It gets no timeouts, so a "
+                    + "silent network can hold a delivery for ever. Give it a socket timeout, and turn on connection "
+                    + "validation on Payara and WildFly");
         } else if (xa) {
             addTimeouts(from, vendor.get(), properties, new DriverTimeouts(vendor.get(), driver, properties, secrets));
         }
@@ -143,8 +144,8 @@ final class DataSources {
             from.report(Finding.Kind.DATA_SOURCE, "gets " + added + ". Raise that if a statement may take longer");
         }
         if (!refused.isEmpty()) {
-            from.report(Finding.Kind.NO_EQUIVALENT, "needs " + refused + ", or a silent network holds a delivery for "
-                    + "ever. Add that to its URL or its driver's settings");
+            from.report(Finding.Kind.NO_EQUIVALENT, "needs " + refused + ". Without that, a silent network holds a "
+                    + "delivery for ever. Add that to its URL or its driver's settings");
         }
     }
 
@@ -156,8 +157,8 @@ final class DataSources {
     private static void advise(Attributes from, String driver, XaWrapper wrapper) {
         wrapper.advice(driver).ifPresent(advice -> from.report(Finding.Kind.DATA_SOURCE, advice));
         if (wrapper.original().isEmpty()) {
-            from.report(Finding.Kind.EXTERNAL_FILE, "needs " + wrapper.path() + ". Copy it from the distribution's "
-                    + "directory deploy");
+            from.report(Finding.Kind.EXTERNAL_FILE, "needs " + wrapper.path() + ". The data source cannot be installed "
+                    + "without it. Copy it from the distribution's directory deploy");
         }
     }
 

@@ -68,9 +68,10 @@ final class Destinations {
         }
         if (properties.values().stream().anyMatch(origin::isUnresolved)) {
             from.report(Kind.VARIABLE, "is not created: " + properties + " has a variable that is undefined, circular "
-                    + "or too long. Fix variables.xml and migrate again");
+                    + "or too long. Its lookups fail. Fix variables.xml and migrate again");
         } else if (!named) {
-            from.report(Kind.NOT_FOUND, "is not created: " + properties + " lacks base" + type + "Name. Set it");
+            from.report(Kind.NOT_FOUND, "is not created: " + properties + " lacks base" + type + "Name. Its lookups "
+                    + "fail. Set that name, and migrate again");
         } else {
             plans.put(destination.jndiName(), new DestinationPlan(destination.jndiName(), type, properties, variables));
         }
@@ -115,7 +116,8 @@ final class Destinations {
             activation.put(property, name);
         } else if (!destination.isMq() || destination.isFactory() || destination.isActivationSpec()) {
             findings.add(name.isEmpty() ? Kind.NOT_FOUND : Kind.VARIABLE, destination.source(), "destination "
-                    + destination.jndiName() + " names no queue or topic. Set " + property + " of its port");
+                    + destination.jndiName() + " names no queue or topic. Its port cannot start. Set " + property
+                    + " of that port");
         }
     }
 }

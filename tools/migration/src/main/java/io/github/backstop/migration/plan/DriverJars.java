@@ -33,7 +33,8 @@ final class DriverJars {
             boolean required = jars.isEmpty();
             if (jar.original().isEmpty()) {
                 from.report(Kind.EXTERNAL_FILE, "uses " + location + ", which is not a readable jar on this machine. "
-                        + (required ? "Copy the driver to " + jar.path() : "Install it too if the driver needs it"));
+                        + "It is not copied. " + (required ? "Copy the driver to " + jar.path()
+                        : "Install it too if the driver needs it"));
             }
             if (required || jar.original().isPresent()) {
                 jars.add(jar);

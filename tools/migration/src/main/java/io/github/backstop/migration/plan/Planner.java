@@ -127,7 +127,7 @@ public final class Planner {
                 .orElse(null);
         if (beans.isEmpty()) {
             findings.add(Kind.PORT_WITHOUT_BEAN, port.source(), "listener port " + port.name() + " has no bean in the "
-                    + "applications of the cell, so no descriptor names it. Bind one, or drop the port");
+                    + "applications of the cell. It delivers nothing. Bind one, or drop the port");
         }
         Map<String, String> activation = new LinkedHashMap<>();
         activation.put("listenerPort", port.name());
@@ -156,7 +156,8 @@ public final class Planner {
         String name = resources.jndiNames.claim(wanted);
         if (!name.equals(wanted)) {
             findings.add(Kind.SAME_JNDI_NAME, port.source(), "listener port " + port.name() + " gets the JNDI name "
-                    + name + ", because " + wanted + " is taken");
+                    + name + ", because " + wanted + " is taken. The converted applications use that name. Use it too "
+                    + "for a bean that you bind yourself");
         }
         return name;
     }
@@ -164,14 +165,14 @@ public final class Planner {
     private void foreign(ListenerPortConfig port, Resource factory) {
         if (factory.isEmbedded()) {
             findings.add(Kind.EMBEDDED_SERVER, factory.source(), "listener port " + port.name() + " uses WebSphere's "
-                    + "embedded JMS server, which ends with WebSphere. Give it a queue manager with its queues, and "
-                    + "set hostName, port and channel. That server moved a message at its fifth failure, which "
-                    + "backoutThreshold=5 of the port does from now on");
+                    + "embedded JMS server, which ends with WebSphere. The port then has no queue to read. Give it a "
+                    + "queue manager with its queues, and set hostName, port and channel. That server moved a message "
+                    + "at its fifth failure, which backoutThreshold=5 of the port does from now on");
         } else {
             findings.add(Kind.OTHER_PROVIDER, factory.source(), "listener port " + port.name() + " uses "
                     + factory.kind() + " " + factory.jndiName() + " (" + factory.get("externalJNDIName")
-                    + ") of another provider. Wrap its resource adapter (delegateClass), see "
-                    + "docs/reference/other-providers.md");
+                    + ") of another provider. The port cannot connect through that factory. Wrap the provider's "
+                    + "resource adapter (delegateClass). See docs/reference/other-providers.md");
         }
     }
 
@@ -181,10 +182,10 @@ public final class Planner {
         String subject = "bean " + bean.bean() + " of " + bean.application() + "/" + bean.module();
         if (bean.bean().isEmpty()) {
             findings.add(Kind.BEAN_WITHOUT_PORT, bean.source(), "the bean that is bound to listener port " + bean.port()
-                    + " is not in ejb-jar.xml. Name it in the descriptors by hand");
+                    + " is not in ejb-jar.xml. It gets no binding to its port. Name it in the descriptors by hand");
         } else if (bean.port().isEmpty() && bean.activationSpec().isEmpty()) {
             findings.add(Kind.BEAN_WITHOUT_PORT, bean.source(), subject + " is bound to neither a listener port nor "
-                    + "an activation specification. Bind it and migrate again");
+                    + "an activation specification. It gets no messages. Bind it and migrate again");
         } else if (bean.port().isEmpty()) {
             specification = resources.require("activation specification", bean.activationSpec(), subject, bean.source())
                     .filter(resource -> resource.isMq() && resource.isActivationSpec());
@@ -194,7 +195,8 @@ public final class Planner {
             }
         } else if (!portNames.contains(bean.port())) {
             findings.add(Kind.BEAN_WITHOUT_PORT, bean.source(), subject + " wants listener port " + bean.port()
-                    + ", which " + server.path() + " does not have");
+                    + ", which " + server.path() + " does not have. The bean gets no messages. Define the port or "
+                    + "correct the binding, and migrate again");
         }
         return specification;
     }
@@ -225,7 +227,8 @@ public final class Planner {
             if (other.cluster().equals(server.cluster()) && !names(other).equals(names(server))) {
                 findings.add(Kind.MEMBERS_DIFFER, server.source(), "member " + server.path() + " of cluster "
                         + server.cluster() + " has listener ports " + names(server) + ", member " + other.path()
-                        + " has " + names(other) + ". Each is converted separately");
+                        + " has " + names(other) + ". Each is converted separately, so the new servers differ too. If "
+                        + "they should not, install one backstop.yaml on all");
             }
         }
     }

@@ -97,7 +97,8 @@ final class PortSettingsPlan {
             settings.put(ours, value);
         } else {
             findings.add(Kind.VALUE_NOT_ALLOWED, source, theirs + "=" + value + " is not allowed: " + least + " to "
-                    + Integer.MAX_VALUE + ". It is left out, and " + ours + " has its default");
+                    + Integer.MAX_VALUE + ". It is left out, and " + ours + " has its default. Set it in backstop.yaml "
+                    + "if you need another value");
         }
     }
 }

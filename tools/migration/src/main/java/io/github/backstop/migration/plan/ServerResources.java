@@ -83,13 +83,15 @@ final class ServerResources {
         cell.beans(server).stream().filter(bean -> origin.type() == Origin.Type.WILDFLY
                 && !bean.activationSpec().isEmpty()).forEach(bean -> reportKept(bean.properties(), bean.source()));
         defined.values().stream().flatMap(own -> own.inApplication().stream()).forEach(one -> findings.add(Kind.EDITED,
-                new Source(one.file(), 1), "only the copy in apps/ defines " + one.name() + " on Backstop. To use the "
-                        + "edited files, change the definition as docs/reference/existing-applications.md describes"));
+                new Source(one.file(), 1), "only the copy in apps/ defines " + one.name() + " on Backstop. The "
+                        + "original still names IBM's adapter. To use the edited files, change the definition as "
+                        + "docs/reference/existing-applications.md describes"));
     }
 
     private void reportKept(Map<String, String> values, Source source) {
         AdapterVerdict.ofConnection(values).forEach(refusal ->
-                findings.add(Kind.EDITED, source, "the edited file keeps " + refusal));
+                findings.add(Kind.EDITED, source, "the edited file keeps " + refusal + ". Correct that before you use "
+                        + "the file"));
     }
 
     /** Call it after all references are bound. */
@@ -124,7 +126,8 @@ final class ServerResources {
         Optional<Resource> found = find(jndiName);
         if (found.isEmpty()) {
             findings.add(Kind.NOT_FOUND, source, type + " " + (jndiName.isEmpty() ? "(none)" : jndiName) + " of " + user
-                    + " is defined at no scope that " + server.path() + " sees. Define it and migrate again");
+                    + " is defined at no scope that " + server.path() + " sees. It is not created, so " + user
+                    + " cannot use it. Define it and migrate again");
         }
         return found;
     }

@@ -95,7 +95,7 @@ final class SetupPlanner {
                     timeouts.computeIfPresent(target, (key, old) -> old == 0 ? 0 : Math.max(old, seconds)));
             findings.add(Finding.Kind.SERVER_SETTING, module.source(), "bean " + bean + " has its own transaction "
                     + "timeout of " + seconds + " s, which only Liberty reads. Payara and WildFly get one timeout "
-                    + "that is at least as long, for all their applications");
+                    + "that is at least as long, for all their applications. Check that it suits the others");
         });
     }
 
