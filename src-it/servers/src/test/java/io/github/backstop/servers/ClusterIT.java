@@ -173,7 +173,8 @@ class ClusterIT {
         awaitSharedHistory(first + 2, "one", "two");
         // Both have begun a transaction by now, and they have the same node id.
         await().untilAsserted(() -> assertThat(one.console().attempt("check --fleet").out())
-                .contains("ERROR SHARED_NODE_ID, server (on one, two)", "xa-servername"));
+                .contains("ERROR SHARED_NODE_ID, server (on one)", "ERROR SHARED_NODE_ID, server (on two)",
+                        "xa-servername"));
 
         queues.take(QUEUE, POISON);
         await().untilAsserted(() -> {
