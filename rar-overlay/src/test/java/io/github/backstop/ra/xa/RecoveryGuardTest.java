@@ -4,6 +4,7 @@ package io.github.backstop.ra.xa;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import io.github.backstop.common.ServerProperties;
 import io.github.backstop.common.property.InvalidPropertyException;
@@ -24,6 +25,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import javax.transaction.xa.XAException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -135,6 +140,37 @@ class RecoveryGuardTest {
         assertThat(refusal(QM1, false) + refusal(QM1, false)).isEmpty();
 
         assertThat(readings).isOne();
+    }
+
+    /** On a busy WildFly a reading takes seconds, and each port's connectTimeout runs meanwhile. */
+    @Test
+    void portsThatStartDuringAReadingShareTheNextOne() throws Exception {
+        onPayara();
+        CompletableFuture<Void> firstEnds = new CompletableFuture<Void>().orTimeout(1, TimeUnit.MINUTES);
+        RecoveryGuard slow = new RecoveryGuard(() -> settings, () -> {
+            Optional<ServerSetup> setup = read();
+            firstEnds.join();
+            return setup;
+        });
+        FutureTask<Boolean> first = startAndAwaitBlock(slow);
+        recovers = false;
+        List<FutureTask<Boolean>> others = Stream.generate(() -> startAndAwaitBlock(slow)).limit(15).toList();
+
+        firstEnds.complete(null);
+
+        assertThat(first.get()).isFalse();
+        for (FutureTask<Boolean> other : others) {
+            assertThat(other.get()).as("a gap that was there at its start").isTrue();
+        }
+        assertThat(readings).isEqualTo(2);
+    }
+
+    private static FutureTask<Boolean> startAndAwaitBlock(RecoveryGuard asked) {
+        FutureTask<Boolean> answer = new FutureTask<>(() -> asked.mayRefuse(QM1));
+        Thread port = new Thread(answer);
+        port.start();
+        await().until(() -> port.getState() == Thread.State.WAITING || port.getState() == Thread.State.BLOCKED);
+        return answer;
     }
 
     @Test
