@@ -3,7 +3,7 @@ package io.github.backstop.runtime;
 
 import io.github.backstop.port.event.PortMessage;
 import io.github.backstop.port.rules.ImpliedOrder;
-import io.github.backstop.port.verdict.PortMode;
+import io.github.backstop.port.verdict.PoisonPolicy;
 import io.github.backstop.port.verdict.RedeliveryDelay;
 import io.github.backstop.runtime.retry.ExpiringMessages.Sighting;
 import io.github.backstop.runtime.retry.ExpiringMessages.Waiting;
@@ -20,7 +20,7 @@ import java.util.Optional;
  */
 public final class ExpiryWatch implements AutoCloseable {
 
-    /** Each attempt opens a consumer. */
+    /** Each attempt opens a consumer, so only an urgent one comes sooner. */
     private static final long BETWEEN_ATTEMPTS_MILLIS = 1_000;
 
     private final ListenerPort port;
@@ -57,24 +57,33 @@ public final class ExpiryWatch implements AutoCloseable {
     public void seen(String id, String token, int backoutCount, Duration left) {
         Duration delay = RedeliveryDelay.of(outages.mode().settings()).after(backoutCount, () -> 0.5);
         pause.expiring.add(new Sighting(queue, id, token, backoutCount, left), delay, guarded.millis(),
-                guarded.read(this::waitEnd));
+                guarded.read(() -> pause.endMillis(guarded)));
     }
 
-    /** Starts an attempt if messages are due to pass. Call it a few times a second. */
-    public void review() {
+    /**
+     * Starts an attempt if messages are due to pass. Call it a few times a second, and when a message has come.
+     *
+     * @return whether a message is about to expire, so that the next call should follow sooner
+     */
+    public boolean review() {
         guarded.change(this::passIfDue).ifPresent(first -> port.notices.write(PortMessage.EXPIRING_MESSAGES_PASS,
                 first.message().id(), first.message().id(), guarded.read(() -> pause.suspect.message().id())));
+        return pause.expiring.anyExpires(guarded.millis(), SlowRetry.TO_PASS_MILLIS);
     }
 
     /** Returns the message that passes, if it is the first in this wait. */
     private Optional<Waiting> passIfDue() {
-        long now = guarded.millis();
-        if (!isNeeded() || !outages.isBetweenAttempts() || now < pause.nextPassMillis) {
+        if (!isNeeded() || !outages.isBetweenAttempts()) {
             return Optional.empty();
         }
-        List<Waiting> due = pause.expiring.due(pause.suspect, now, waitEnd()).stream()
+        long now = guarded.millis();
+        boolean urgent = isUrgent(now);
+        if (now < pause.nextPassMillis && (!urgent || pause.passedIntoOutage >= PoisonPolicy.SEVERAL)) {
+            return Optional.empty();
+        }
+        List<Waiting> due = pause.expiring.due(pause.suspect, now, pause.endMillis(guarded), urgent).stream()
                 .filter(one -> !isHeldBack(one, now))
-                .sorted(Comparator.comparing(one -> slowRetry(one).isPresent())).toList();
+                .sorted(Comparator.comparing(one -> one.message().backoutCount() > 0)).toList();
         if (due.isEmpty()) {
             return Optional.empty();
         }
@@ -84,27 +93,16 @@ public final class ExpiryWatch implements AutoCloseable {
         return isFirst ? Optional.of(due.get(0)) : Optional.empty();
     }
 
+    /** Returns whether a message is about to expire, or holds back the retry that is due. */
+    private boolean isUrgent(long now) {
+        long retry = now < pause.retryDueMillis ? 0 : pause.retry(outages.record()).blocksMillis();
+        return pause.expiring.anyExpires(now, Math.max(retry, SlowRetry.TO_PASS_MILLIS));
+    }
+
     /** A message that has failed slowly as it passed gives way too, for half of the time that it has left. */
     private boolean isHeldBack(Waiting one, long now) {
-        return now < one.halfMillis() && slowRetry(one).filter(slow -> now < slow.riskyUntilMillis()).isPresent();
-    }
-
-    private Optional<SlowRetry> slowRetry(Waiting one) {
-        return one.message().backoutCount() == 0 ? Optional.empty()
-                : SlowRetry.of(outages.record(), one.message().id());
-    }
-
-    /** The move follows the first retry after retryFor. If that is past, the next message can take as long again. */
-    private long waitEnd() {
-        PortMode mode = outages.mode();
-        Duration failedFor = outages.record().states().of(pause.suspect.message()).retry()
-                .filter(retry -> !outages.record().policy().isOverdue(retry.failedFor()))
-                .map(retry -> retry.failedFor().plus(Duration.between(retry.last().at(), guarded.now())))
-                .orElse(Duration.ZERO);
-        long lastRetry = SlowRetry.of(outages.record(), pause.suspect.message().id()).map(SlowRetry::blocksMillis)
-                .orElse(0L);
-        return guarded.millis() + lastRetry
-                + mode.retryFor().minus(failedFor).plus(mode.settings().maximumRedeliveryDelay()).toMillis();
+        return one.message().backoutCount() > 0 && now < one.halfMillis()
+                && now < SlowRetry.of(outages.record(), one.message().id()).riskyUntilMillis();
     }
 
     /** The queue cannot be browsed, although the connection works. The port's next attempt tries again. */

@@ -46,6 +46,7 @@ record Judgement(GuardedState guarded, Consumer consumer, PortOutages outages, F
         if (delivery.outcome != null) {
             return Optional.empty();
         }
+        noteLifetime(delivery);
         Optional<FailedDelivery> failure = guarded.deliveries.count(delivery, end, thrown);
         Outcome outcome = failure.isPresent() ? failed(delivery, failure.get(), thrown) : Outcome.of(end);
         delivery.outcome = outcome;
@@ -67,6 +68,15 @@ record Judgement(GuardedState guarded, Consumer consumer, PortOutages outages, F
             stops |= stopIfTooManyInARow(failure.map(EventText::last).orElse(Sentence.of("")), failure);
         }
         return stops ? Optional.empty() : failure;
+    }
+
+    /** A message that passes has waited for a part of its lifetime, so its trial notes that instead. */
+    private void noteLifetime(Delivery delivery) {
+        if (delivery.expiration > 0 && delivery.providerCount <= 1 && record.mode().isOrdered()
+                && !(outages.isPaused() && consumer.canFetch())) {
+            record.lifetimes().add(Duration.between(guarded.now(), Instant.ofEpochMilli(delivery.expiration))
+                    .plusMillis(delivery.age(guarded.millis())), guarded.millis());
+        }
     }
 
     private Outcome failed(Delivery delivery, FailedDelivery failure, Throwable thrown) {
@@ -111,6 +121,8 @@ record Judgement(GuardedState guarded, Consumer consumer, PortOutages outages, F
             Pause pause = outages.pause().orElseThrow();
             if (pause.passing.isEmpty()) { // operators must see what holds up the port
                 pause.last = outcome.failure().orElseThrow();
+            } else if (suspect.known() && suspect.providerCount() <= 1) {
+                pause.passedIntoOutage++;
             }
             excuse(strategy, suspect);
             outages.tell(delivery, trial -> trial.failed(suspect));
@@ -146,10 +158,6 @@ record Judgement(GuardedState guarded, Consumer consumer, PortOutages outages, F
             strategy.forget(delivery.key());
         } else if (delivery.providerCount > 1) {
             record.waits().forget(delivery.key());
-        }
-        if (delivery.expiration > 0 && record.mode().isOrdered() && !outages.isPaused()) {
-            record.lifetimes().add(Duration.between(guarded.now(), Instant.ofEpochMilli(delivery.expiration))
-                    .plusMillis(delivery.age(guarded.millis())), guarded.millis());
         }
         boolean inRun = outages.recent.isInRun();
         outages.recent.succeeded(delivery.serial);

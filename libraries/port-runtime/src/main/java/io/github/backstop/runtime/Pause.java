@@ -4,6 +4,7 @@ package io.github.backstop.runtime;
 import io.github.backstop.port.config.PortSettings;
 import io.github.backstop.port.failure.FailedDelivery;
 import io.github.backstop.port.rules.ImpliedOrder;
+import io.github.backstop.port.verdict.PortMode;
 import io.github.backstop.port.verdict.RedeliveryDelay;
 import io.github.backstop.runtime.retry.ExpiringMessages;
 import io.github.backstop.runtime.retry.FailureRecord;
@@ -27,7 +28,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 final class Pause {
 
     private static final int MAX_FAILED = 10_000;
-    private static final long LOOK_AGAIN_MILLIS = 1_000;
+    private static final long LOOK_AGAIN_MILLIS = 100;
 
     final Instant since;
     final FailedDelivery first;
@@ -50,9 +51,11 @@ final class Pause {
     /** What the present attempt lets pass; empty unless it is only for that. */
     List<ExpiringMessages.Waiting> passing = List.of();
     long nextPassMillis = Long.MIN_VALUE;
+    int passedIntoOutage; // new messages in a row that have failed for a known outage cause as they passed
     long retryMillis; // when the next attempt is due that is not only for that
     long retryDueMillis; // the same, without the time for which it has let waiting messages go first
     boolean isRetryRequested; // by an operator
+    private int attemptCutShort = Integer.MIN_VALUE;
 
     Pause(Instant since, FailedDelivery first, Suspect suspect, long slowestMillis) {
         this.since = since;
@@ -73,31 +76,63 @@ final class Pause {
                 ThreadLocalRandom.current()::nextDouble);
     }
 
+    SlowRetry retry(FailureRecord record) {
+        return SlowRetry.of(record, suspect.message().id());
+    }
+
+    /** The move follows the first retry after retryFor. If that is past, the next message can take as long again. */
+    long endMillis(GuardedState guarded) {
+        FailureRecord record = guarded.deliveries.record;
+        PortMode mode = record.mode();
+        Duration failedFor = record.states().of(suspect.message()).retry()
+                .filter(retry -> !record.policy().isOverdue(retry.failedFor()))
+                .map(retry -> retry.failedFor().plus(Duration.between(retry.last().at(), guarded.now())))
+                .orElse(Duration.ZERO);
+        return guarded.millis() + retry(record).blocksMillis() + SlowRetry.TO_PASS_MILLIS
+                + mode.retryFor().minus(failedFor).plus(mode.settings().maximumRedeliveryDelay()).toMillis();
+    }
+
+    private boolean othersCanPass(FailureRecord record) {
+        return !watched.isEmpty() && problem.isEmpty() && ImpliedOrder.yieldsToExpiry(record.mode());
+    }
+
     /**
-     * Returns for how long the retry that is due must still wait, because messages would expire during it. Every such
-     * wait ends with the message's retryFor, or a good one could be held back for ever.
+     * Returns for how long the retry that is due must still wait, because messages would expire during it. The wait for
+     * those that may come ends with the message's retryFor, or a good one could be held back for ever. Those that have
+     * come pass first, unless they keep the session busy for as long as the retry would.
      */
     Optional<Duration> holdRetry(GuardedState guarded) {
         FailureRecord record = guarded.deliveries.record;
-        SlowRetry slow = SlowRetry.of(record, suspect.message().id()).orElse(null);
-        boolean othersCanPass = !watched.isEmpty() && problem.isEmpty() && ImpliedOrder.yieldsToExpiry(record.mode());
-        if (slow == null || !othersCanPass || isRetryRequested) {
+        if (!othersCanPass(record) || isRetryRequested) {
             return Optional.empty();
         }
+        SlowRetry slow = retry(record);
         long now = guarded.millis();
-        long until = Math.min(slow.riskyUntilMillis(), timeUpMillis(record, now));
+        long latest = Math.min(timeUpMillis(record, now), expiring.halfMillis(suspect));
+        long until = Math.min(slow.riskyUntilMillis(), latest);
         retryDueMillis = Math.max(retryDueMillis, until);
         if (until <= now && now < retryDueMillis + slow.blocksMillis()
-                && expiring.anyExpires(now, now + slow.blocksMillis())) {
+                && expiring.anyExpires(now, slow.blocksMillis())) {
             until = now + LOOK_AGAIN_MILLIS;
         }
-        until = Math.min(until, expiring.halfMillis(suspect));
         if (until <= now) {
             return Optional.empty();
         }
         Duration wait = Duration.ofMillis(until - now);
         expectRetry(guarded, wait);
         return Optional.of(wait);
+    }
+
+    /**
+     * Returns whether the attempt is to end before its next delivery, because a message would expire during that. The
+     * attempt after it goes on regardless, or another consumer's messages could keep the port from a verdict.
+     */
+    boolean cutsAttemptShort(GuardedState guarded) {
+        FailureRecord record = guarded.deliveries.record;
+        boolean cuts = passing.isEmpty() && othersCanPass(record) && attempt != attemptCutShort + 1 && expiring
+                .anyExpires(guarded.millis(), new SlowRetry(slowestMillis, record.lifetimes()).blocksMillis());
+        attemptCutShort = cuts ? attempt : attemptCutShort;
+        return cuts;
     }
 
     private long timeUpMillis(FailureRecord record, long now) {

@@ -337,7 +337,8 @@ public final class PortOutages {
             pause.passing = List.of();
             trial = strategy.trial(plan, Delivery::onCurrentThread);
         } else {
-            trial = new PassingTrial(plan, record, Delivery::onCurrentThread, pause.expiring, pause.passing);
+            trial = new PassingTrial(plan, record, Delivery::onCurrentThread, pause.expiring, pause.passing,
+                    guarded::millis);
         }
         opened.trials.add(trial);
         return Optional.of(trial);
@@ -351,6 +352,7 @@ public final class PortOutages {
                 && (delivery.activation.isTrial() || !record.mode().isOrdered())) {
             resume(); // its attempt was given up too early
         } else if (pause != null) {
+            pause.passedIntoOutage = 0;
             tell(delivery, Trial::succeeded);
         }
     }
@@ -364,6 +366,8 @@ public final class PortOutages {
             current.trials.stream().filter(trial -> trial.isFor(delivery)).forEach(outcome);
             if (!consumer.canFetch()) {
                 review();
+            } else if (!current.trials.stream().allMatch(Trial::isDone) && pause.cutsAttemptShort(guarded)) {
+                current.trials.forEach(trial -> trial.giveUp(Trial.Result.STILL_FAILING));
             }
         }
     }

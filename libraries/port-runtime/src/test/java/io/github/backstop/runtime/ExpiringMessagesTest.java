@@ -4,6 +4,7 @@ package io.github.backstop.runtime;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.backstop.runtime.support.SimulatedQueue;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -38,6 +39,21 @@ class ExpiringMessagesTest extends RetryForFixture {
         queue.runFor(20);
         assertThat(queue.processed).endsWith("lasting", "tomorrow");
         assertThat(queue.backedOut).containsExactly("bad");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {100, 500, 1_900})
+    void aMessageWithLittleTimePassesAtOnce(int millis) {
+        SimulatedQueue queue = ordered();
+        queue.put("bad");
+        queue.runFor(20);
+
+        for (String name : ids("request", 20)) {
+            queue.model.putExpiring(name, queue.time.instant().plusMillis(millis));
+            queue.settle();
+            assertThat(queue.processed).contains(name);
+            queue.time.advance(Duration.ofMillis(150));
+        }
     }
 
     @Test

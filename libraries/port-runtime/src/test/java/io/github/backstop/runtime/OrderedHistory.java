@@ -11,6 +11,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Random;
 import java.util.SplittableRandom;
@@ -32,20 +33,37 @@ final class OrderedHistory implements ModelConsumer.Bean {
         }
     }
 
-    /** What has happened to the good messages. */
-    record Harm(long moved, long overtaken) {
+    /**
+     * What has happened to the good messages.
+     *
+     * @param movedEarly before they had failed for retryFor
+     * @param overtaken  by a message without an expiry, as the others are meant to pass
+     * @param expired    although the server was up, and the bean would have processed them at any time
+     */
+    record Harm(long moved, long movedEarly, long overtaken, long expired) {
         Harm plus(Harm other) {
-            return new Harm(moved + other.moved, overtaken + other.overtaken);
+            return new Harm(moved + other.moved, movedEarly + other.movedEarly, overtaken + other.overtaken,
+                    expired + other.expired);
         }
     }
 
+    /** @param shortest the least lifetime, if half of the messages are to expire */
+    record Kind(boolean wrapped, Optional<Duration> shortest) {
+        static final Kind PLAIN = new Kind(false, Optional.empty());
+    }
+
+    private static final Duration DOWN = Duration.ofSeconds(5);
     private static final Throwable BAD_NUMBER = Fault.bare(new NumberFormatException("For input string: \"12,5\""));
     private static final Throwable PAGE = Fault.bare(new XMLStreamException("The element type \"hr\" must be ..."));
 
     private static final class Sent {
         Instant at;
         Instant done; // null until it is processed
+        Instant expires; // null for never
+        Instant firstTry;
+        Instant lastTry;
         boolean broken;
+        boolean poison;
         double draw;
         boolean overtaken;
     }
@@ -53,24 +71,31 @@ final class OrderedHistory implements ModelConsumer.Bean {
     private final VirtualTime time = new VirtualTime();
     private final QueueModel queue = new QueueModel(0);
     private final List<Sent> sent = new ArrayList<>();
+    private final List<Instant> restarts = new ArrayList<>();
     private final Random random;
     private final Random luck;
+    private final Random lifetimes;
+    private final Kind kind;
     private final SimulatedServer server;
     private final Duration work;
     private double perSecond;
     private Throwable fault;
     private double share = 1;
     private double chance = 1;
+    private double poisonShare;
 
-    OrderedHistory(long seed) {
+    OrderedHistory(long seed, Kind kind) {
+        this.kind = kind;
+        lifetimes = new Random(new SplittableRandom(~seed).nextLong());
         random = new Random(new SplittableRandom(seed).nextLong());
         luck = new Random(random.nextLong());
         perSecond = List.of(0.05, 0.2, 1.0).get(random.nextInt(3));
-        work = Duration.ofMillis(List.of(20, 100, 400).get(random.nextInt(3)));
+        // Among lifetimes a delivery takes no time, so that only a wait can explain an expiry.
+        work = Duration.ofMillis(kind.shortest.isEmpty() ? List.of(20, 100, 400).get(random.nextInt(3)) : 0);
         PortSettings settings = PortSettings.builder().set("profile", "production", SettingSource.ADMIN_OBJECT)
                 .set("drainTimeout", "0", SettingSource.ADMIN_OBJECT).build();
         server = new SimulatedServer(time, settings, Optional.empty());
-        server.consumers.add(new ModelConsumer(queue, this, time, server::latestPort, false));
+        server.consumers.add(new ModelConsumer(queue, this, time, server::latestPort, kind.wrapped));
         send(false);
         pass(30);
     }
@@ -83,13 +108,18 @@ final class OrderedHistory implements ModelConsumer.Bean {
     @Override
     public Throwable end(String id) {
         Sent message = message(id);
+        message.lastTry = time.instant();
+        message.firstTry = Objects.requireNonNullElse(message.firstTry, message.lastTry);
         if (message.broken) {
             return Fault.CUT_OFF;
+        } else if (message.poison) {
+            return Fault.UNKNOWN;
         } else if (message.draw < share && luck.nextDouble() < chance && fault != null) {
             return fault;
         }
         message.done = time.instant();
-        queue.waiting().stream().takeWhile(ahead -> !ahead.equals(id)).forEach(one -> message(one).overtaken = true);
+        queue.waiting().stream().takeWhile(ahead -> message.expires == null && !ahead.equals(id))
+                .forEach(one -> message(one).overtaken = true);
         return null;
     }
 
@@ -138,8 +168,30 @@ final class OrderedHistory implements ModelConsumer.Bean {
             }
         }
         fault = null;
+        return harm();
+    }
+
+    /** For half an hour, two messages in a hundred always fail. */
+    Harm harmOfPoison() {
+        share = 0;
+        poisonShare = 0.02;
+        pass(1800);
+        return harm();
+    }
+
+    private Harm harm() {
         drain();
-        return new Harm(queue.backedOut.size(), sent.stream().filter(one -> one.overtaken && one.done != null).count());
+        List<Sent> moved = queue.backedOut.stream().map(this::message).filter(one -> !one.poison).toList();
+        return new Harm(moved.size(),
+                moved.stream().filter(one -> one.lastTry.isBefore(one.firstTry.plusSeconds(900))).count(),
+                sent.stream().filter(one -> one.overtaken && one.done != null).count(),
+                sent.stream().filter(one -> one.done == null && !one.poison && one.draw >= share)
+                        .filter(one -> !moved.contains(one) && !isServerDown(one.expires)).count());
+    }
+
+    /** It starts at the simulation's first step after that time. */
+    private boolean isServerDown(Instant at) {
+        return restarts.stream().anyMatch(stop -> at.isAfter(stop) && at.isBefore(stop.plus(DOWN).plusMillis(251)));
     }
 
     private void drain() {
@@ -151,7 +203,8 @@ final class OrderedHistory implements ModelConsumer.Bean {
 
     private void restartIf(boolean deployed) {
         if (deployed) {
-            server.restart(Duration.ofSeconds(5));
+            restarts.add(time.instant());
+            server.restart(DOWN);
             pass(2);
         }
     }
@@ -161,7 +214,16 @@ final class OrderedHistory implements ModelConsumer.Bean {
         message.at = time.instant();
         message.broken = broken;
         message.draw = random.nextDouble();
-        queue.put(String.valueOf(sent.size()));
+        message.poison = lifetimes.nextDouble() < poisonShare;
+        String id = String.valueOf(sent.size());
+        if (kind.shortest.isPresent() && lifetimes.nextBoolean()) {
+            // up to 5,000 times the shortest, evenly on a logarithmic scale
+            message.expires = message.at.plusMillis(
+                    Math.round(kind.shortest.get().toMillis() * Math.pow(5_000, lifetimes.nextDouble())));
+            queue.putExpiring(id, message.expires);
+        } else {
+            queue.put(id);
+        }
         sent.add(message);
     }
 

@@ -16,6 +16,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** While keepOrder is unset, a port holds back a retry that would keep its session until another message expires. */
 class SlowRetryTest extends RetryForFixture {
@@ -101,6 +102,83 @@ class SlowRetryTest extends RetryForFixture {
 
         assertThat(queue.processed).containsExactly("free");
         assertThat(queue.backedOut).containsExactly("bad");
+    }
+
+    /** Also the last retry, which nothing holds back any longer. */
+    @ParameterizedTest
+    @ValueSource(ints = {130, 400, 700})
+    void noRetryBeginsWhileARequestWaitsThatItWouldOutlast(int millisBetween) {
+        SimulatedQueue queue = timingOut(TIMEOUT);
+        List<String> outlasted = new ArrayList<>();
+        queue.takes = queue.takes.compose(name -> {
+            queue.waiting().stream().filter(other -> name.equals("bad") && other.startsWith("free"))
+                    .forEach(outlasted::add);
+            return name;
+        });
+        queue.put("bad");
+        queue.settle();
+
+        for (int millis = 0; millis < 450_000; millis += millisBetween) {
+            request(queue, "free" + expiries.size(), 10);
+            queue.settle();
+            queue.time.advance(Duration.ofMillis(millisBetween));
+            queue.settle();
+        }
+
+        assertThat(outlasted).isEmpty();
+        assertThat(queue.backedOut).containsExactly("bad");
+    }
+
+    /** After retryFor, one attempt delivers the first message, the next one, and the first again. */
+    @ParameterizedTest
+    @ValueSource(strings = {"lasting", "bad2"})
+    void aRequestPassesBetweenTheSlowDeliveriesOfOneAttempt(String next) {
+        SimulatedQueue queue = timingOut(TIMEOUT, "retryFor", "20");
+        queue.put("bad");
+        queue.put(next);
+        queue.runFor(TIMEOUT + 10);
+        assertThat(timeouts).hasSize(2);
+        request(queue, "free", TIMEOUT + 10);
+
+        queue.runFor(600);
+
+        assertThat(queue.processed).contains("free");
+        assertThat(queue.backedOut).startsWith("bad");
+    }
+
+    @Test
+    void aRetryOfLessThanASecondGivesWayToRequestsThatLiveShorterStill() {
+        SimulatedQueue queue = ordered();
+        queue.takes = name -> Duration.ofMillis(name.equals("bad") ? 900 : 0);
+        queue.put("bad");
+        queue.runFor(1);
+
+        for (String name : ids("free", 500)) {
+            queue.model.putExpiring(name, queue.time.instant().plusMillis(500));
+            queue.settle();
+            queue.time.advance(Duration.ofMillis(200));
+        }
+
+        assertThat(queue.processed).isEqualTo(ids("free", 500));
+    }
+
+    @Test
+    void aPassingMessageIsNotRetriedSlowlyWhileANewRequestWaits() {
+        SimulatedQueue queue = ordered();
+        queue.takes = name -> Duration.ofSeconds(name.equals("badRequest") ? TIMEOUT : name.equals("bad") ? 0 : 4);
+        queue.put("bad");
+        request(queue, "badRequest", 100);
+        queue.runFor(60);
+        request(queue, "first", 100);
+        queue.runFor(22);
+        request(queue, "second", 100); // it is due together with the retry
+        queue.runFor(4);
+        assertThat(queue.calls).containsOnlyOnce("badRequest").endsWith("first", "second");
+        request(queue, "free", 20);
+
+        queue.runFor(20);
+
+        assertThat(queue.processed).contains("free");
     }
 
     @Test

@@ -22,7 +22,7 @@ public final class Faults {
      *
      * @param verb   MQOPEN, MQPUT (also covers MQPUT1), MQGET, MQINQ
      * @param object name of the queue as opened; "" for the queue manager object
-     * @param reason MQRC_*, for example 2053
+     * @param reason MQRC_*, for example 2053. Only gets by MsgId fail with 2206, as on a z/OS shared queue.
      */
     public Faults fail(Verb verb, String object, int reason) {
         reasons.put(new Place(verb, object), reason);

@@ -2,6 +2,7 @@
 package io.github.backstop.qmgr.fault;
 
 import io.github.backstop.formats.MessageDescriptor;
+import io.github.backstop.formats.ReasonCode;
 import io.github.backstop.qmgr.call.GetOptions;
 import io.github.backstop.qmgr.call.GetResult;
 import io.github.backstop.qmgr.call.InquireResult;
@@ -17,6 +18,7 @@ import io.github.backstop.qmgr.call.SubscribeResult;
 import io.github.backstop.qmgr.call.Xid;
 import io.github.backstop.qmgr.mqi.MqConnection;
 import io.github.backstop.qmgr.record.Verb;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -141,7 +143,12 @@ final class FaultyConnection implements MqConnection {
     @Override
     public void get(int handle, MessageDescriptor selection, GetOptions options, int bufferLength,
             Consumer<GetResult> reply) {
-        check(Verb.MQGET, handle);
+        boolean byId = options.matches(GetOptions.MATCH_MSG_ID)
+                && !Arrays.equals(selection.messageId(), new byte[selection.messageId().length]);
+        if (byId || faults.reasonFor(Verb.MQGET, objects.getOrDefault(handle, "")).orElse(0)
+                != ReasonCode.MSG_ID_ERROR.number()) {
+            check(Verb.MQGET, handle);
+        }
         delegate.get(handle, selection, options, bufferLength, reply);
     }
 

@@ -30,6 +30,14 @@ public record JmsLookup(Session session, Queue queue) {
     }
 
     /**
+     * As {@link #selector(String, String)}, in a form that is never turned into a get by MsgId. The queue manager then
+     * reads the queue for the message, and needs no index.
+     */
+    static String scanning(String messageId, String condition) {
+        return both("JMSMessageID IN ('" + messageId + "')", condition);
+    }
+
+    /**
      * Returns a selector for the choice of a trial among the messages that meet the condition; null for any message.
      *
      * @param byId false on a z/OS shared queue without an index, which refuses a get by id

@@ -53,7 +53,6 @@ public record PortQueue(String name, Queue queue, SourceQueue origin) implements
                 session.jms().createConsumer(queue, JmsLookup.both(JmsLookup.NO_MESSAGE, "JMSPriority > 9")).close();
                 return null;
             });
-            origin.foundById(byId);
             if (!exclusive) {
                 origin.foundShared();
             }

@@ -72,8 +72,11 @@ public final class TrialQueue {
 
     /** Returns the selectors to try in turn, where null selects any message. If all miss, call {@link #afterMiss}. */
     public List<String> selectors() {
-        if (faulty || (!byId && trial instanceof PassingTrial)) { // without its id, any message could pass
+        if (faulty) {
             return List.of();
+        } else if (!byId && trial instanceof PassingTrial) { // without its id, any message could pass
+            return choices.stream().map(choice -> JmsLookup.scanning(choice.id().orElseThrow(),
+                    JmsLookup.selector(choice, selector, false))).toList();
         }
         return choices.stream().map(choice -> JmsLookup.selector(choice, selector, byId)).toList();
     }

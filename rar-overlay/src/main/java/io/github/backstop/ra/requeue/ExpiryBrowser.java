@@ -24,6 +24,7 @@ import java.util.concurrent.TimeUnit;
 public final class ExpiryBrowser {
 
     private static final int REVIEW_MILLIS = 250;
+    private static final int URGENT_REVIEW_MILLIS = 50;
     /** A handle that reads ahead refuses changed get options (2457). */
     private static final int OPEN = CMQC.MQOO_BROWSE | CMQC.MQOO_NO_READ_AHEAD | CMQC.MQOO_FAIL_IF_QUIESCING;
     private static final int GET = CMQC.MQGMO_UNMARKED_BROWSE_MSG | CMQC.MQGMO_MARK_BROWSE_HANDLE
@@ -31,6 +32,7 @@ public final class ExpiryBrowser {
 
     private final ExpiryWatch watch;
     private final SourceQueue source;
+    private int waitMillis = REVIEW_MILLIS;
 
     private ExpiryBrowser(ExpiryWatch watch, SourceQueue source) {
         this.watch = watch;
@@ -39,9 +41,6 @@ public final class ExpiryBrowser {
 
     /** Starts one if the port needs it. It ends with the port's wait. */
     public static void startIfNeeded(Activation activation, MqConnections connections, SourceQueue source) {
-        if (!source.getsById()) { // nothing could pass, so no retry must be held back for it
-            return;
-        }
         activation.watchExpiry(source.queueManagerId() + "/" + source.name()).ifPresent(watch ->
                 OwnThreads.start("expiry", source.port(), () -> new ExpiryBrowser(watch, source).run(connections)));
     }
@@ -69,8 +68,8 @@ public final class ExpiryBrowser {
         while (watch.isNeeded()) {
             // Each search from the head passes all marked messages, so the cursor goes on for as long as it can.
             inPass = showNext(queue, inPass ? CMQC.MQGMO_BROWSE_NEXT : CMQC.MQGMO_BROWSE_FIRST | CMQC.MQGMO_WAIT);
-            if (TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - reviewed) >= REVIEW_MILLIS) {
-                watch.review();
+            if (!inPass || TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - reviewed) >= REVIEW_MILLIS) {
+                waitMillis = watch.review() ? URGENT_REVIEW_MILLIS : REVIEW_MILLIS;
                 reviewed = System.nanoTime();
             }
         }
@@ -81,7 +80,7 @@ public final class ExpiryBrowser {
         MQGetMessageOptions options = new MQGetMessageOptions();
         options.options = GET | position;
         options.matchOptions = CMQC.MQMO_NONE;
-        options.waitInterval = REVIEW_MILLIS;
+        options.waitInterval = waitMillis;
         MQMessage message = new MQMessage();
         try {
             queue.get(message, options, 0);

@@ -4,6 +4,7 @@ package io.github.backstop.ra.inbound;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.ibm.mq.constants.CMQC;
 import io.github.backstop.port.management.ListenerPortMXBean;
 import io.github.backstop.qmgr.call.GetOptions;
 import io.github.backstop.qmgr.record.Verb;
@@ -75,6 +76,17 @@ class ExpiringRequestsTest extends IbmSite {
             case "alias" -> spec -> spec.setQueueName("A");
             default -> spec -> { };
         });
+    }
+
+    /** A z/OS shared queue without INDXTYPE(MSGID) refuses each get by MsgId. */
+    @Tag("adapter")
+    @Test
+    void onAQueueWithoutAnIndex() throws Exception {
+        site.queueManager().faults().fail(Verb.MQGET, "Q1", CMQC.MQRC_MSG_ID_ERROR);
+
+        passesOnlyRequests(spec -> { });
+
+        assertThat(site.calls(Verb.MQGET)).anyMatch(call -> call.reason() == CMQC.MQRC_MSG_ID_ERROR);
     }
 
     @Tag("adapter")

@@ -8,8 +8,8 @@ import java.util.Map;
 
 /**
  * The messages with an expiry that wait behind a failed one. None passes until one that would not survive the wait has
- * used half of the time that it had left, so a short fault keeps the order. From then on all of those pass, in the
- * order in which they were seen. Times are those of a monotonic clock. Thread safe.
+ * used half of the time that it had left, or can wait no longer, so a short fault keeps the order. From then on all of
+ * those pass, in the order in which they were seen. Times are those of a monotonic clock. Thread safe.
  */
 public final class ExpiringMessages {
 
@@ -57,19 +57,23 @@ public final class ExpiringMessages {
         }
     }
 
-    /** Returns the messages that are to pass the first one now. */
-    public synchronized List<Waiting> due(Suspect first, long now, long waitEnd) {
+    /**
+     * Returns the messages that are to pass the first one now.
+     *
+     * @param urgent whether one of them can wait no longer
+     */
+    public synchronized List<Waiting> due(Suspect first, long now, long waitEnd, boolean urgent) {
         waiting.values().removeIf(one -> one.expiresMillis() <= now);
         List<Waiting> endangered = waiting.values().stream().filter(one -> one.expiresMillis() < waitEnd)
                 .filter(one -> !one.mayBe(first)).toList();
-        passing |= endangered.stream().anyMatch(one -> one.halfMillis() <= now);
+        passing |= urgent || endangered.stream().anyMatch(one -> one.halfMillis() <= now);
         return passing ? endangered.stream().filter(one -> one.dueMillis() <= now).toList() : List.of();
     }
 
-    /** Returns whether a message that has not been tried yet expires between these times. */
-    public synchronized boolean anyExpires(long now, long until) {
+    /** Returns whether a message that has not been tried yet expires within that time from now. */
+    public synchronized boolean anyExpires(long now, long withinMillis) {
         return waiting.values().stream().anyMatch(one -> one.message().backoutCount() == 0
-                && one.expiresMillis() > now && one.expiresMillis() < until);
+                && one.expiresMillis() > now && one.expiresMillis() < now + withinMillis);
     }
 
     /** Returns when the first message has used half of the time that it had left after its latest failure. */

@@ -6,6 +6,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
@@ -18,14 +19,17 @@ public final class PassingTrial extends Trial {
     private static final int STEPS_FOR_ONE_MESSAGE = 3;
 
     private final ExpiringMessages expiring;
+    private final LongSupplier millis;
     // guarded by this
     private final Deque<Waiting> due;
     private int repeats;
 
+    /** @param millis the clock of the expiring messages */
     public PassingTrial(Plan plan, FailureRecord record, Supplier<Object> entered, ExpiringMessages expiring,
-            List<Waiting> due) {
+            List<Waiting> due, LongSupplier millis) {
         super(plan, record, entered);
         this.expiring = expiring;
+        this.millis = millis;
         this.due = new ArrayDeque<>(due);
     }
 
@@ -37,13 +41,19 @@ public final class PassingTrial extends Trial {
         while (!due.isEmpty() && !due.getFirst().message().queue().equals(name)) {
             due.removeFirst();
         }
-        if (due.isEmpty() || isDone()) {
+        if (due.isEmpty() || isDone() || outlastsAnother(due.getFirst().message())) {
             step = Step.DONE;
             return Optional.empty();
         }
         repeats++;
         ExpiringMessages.Sighting message = due.getFirst().message();
         return Optional.of(List.of(Choice.withId(message.id(), message.backoutCount() + 1)));
+    }
+
+    /** A message that has come during this attempt gets the next one, ahead of such a retry. */
+    private boolean outlastsAnother(ExpiringMessages.Sighting message) {
+        return message.backoutCount() > 0
+                && expiring.anyExpires(millis.getAsLong(), SlowRetry.of(record, message.id()).blocksMillis());
     }
 
     private void advance() {
