@@ -108,9 +108,14 @@ public final class RecentOutcomes {
         }
     }
 
-    /** A message is moved, as it has exceeded {@code retryFor} or has a broken body. */
+    /** A message is moved, as it has exceeded {@code retryFor}, has a broken body, or others would expire behind it. */
     public void overdue() {
         moved++;
+    }
+
+    /** See {@link PoisonPolicy#mayMoveUntested}. */
+    public boolean mayMoveUntested() {
+        return PoisonPolicy.mayMoveUntested(moved);
     }
 
     /** The message has been processed after all. */
