@@ -146,6 +146,8 @@ class AlertTablesTest {
             assertThat(ports).extracting(FleetPort::name, port -> port.figures().movedByOperators(),
                     port -> Diagnoses.of(port, port.worst()).code()).containsExactly(tuple("LP.ORDERS", 1L, "start"),
                             tuple("LP.REFUNDS", 0L, "read-and-move"), tuple("LP.RETURNS", 0L, "remedy-61fdad13+start"));
+            assertThat(later.fleet.known().all().get("LP.ORDERS").queues())
+                    .isEqualTo(new KnownPort.Queues("QM1_2027-01-09_09.23.33", "ORDERS", "ORDERS", "BOQ"));
             assertThat(Diagnoses.of(ports.get(0)).get(0).problem()).isEqualTo("ready to start");
             assertThat(Diagnoses.of(ports.get(2)).get(0).fix().commands()).containsExactly("backstop doctor");
             QueueReport report = await().until(() -> later.fleet.queuesElsewhere(Set.of("LP.ORDERS")),
