@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.servers;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.github.backstop.qmgr.EmbeddedQueueManager;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -30,6 +32,14 @@ final class CheckedLogins {
         // The test's database asks only this user for a password.
         shop.database().execute("create user clerk; grant all on invoice to clerk");
         return shop;
+    }
+
+    /** Runs commands in a shell without variables, and returns their output, which must have no password. */
+    String run(String script) {
+        Command command = shop.freshShell(script);
+        command.run();
+        assertThat(command.text()).doesNotContain(SECRET);
+        return command.text();
     }
 
     void setMqPassword(String password) {

@@ -141,12 +141,8 @@ final class DescribedShop implements AutoCloseable {
         }
     }
 
-    /** Runs commands in a shell without variables, and returns their output. */
     String run(String script) {
-        Command command = shop.freshShell(script);
-        command.run();
-        assertThat(command.text()).doesNotContain(CheckedLogins.SECRET);
-        return command.text();
+        return logins.run(script);
     }
 
     @Override

@@ -113,12 +113,8 @@ final class MigratedShop implements AutoCloseable {
         await().until(() -> shop.database().inDoubt().size() == 1);
     }
 
-    /** Runs commands in a shell without variables, and returns their output. */
     String run(String script) {
-        Command command = shop.freshShell(script);
-        command.run();
-        assertThat(command.text()).doesNotContain(CheckedLogins.SECRET);
-        return command.text();
+        return logins.run(script);
     }
 
     @Override
