@@ -28,6 +28,7 @@ class GroupFailuresTest extends Incident {
             DEFINE QLOCAL(OTHER)
             """).start();
     private final Wire toSecond = new Wire(second.port());
+    private String retention = "NONE";
 
     @AfterEach
     void stopSecond() {
@@ -42,6 +43,7 @@ class GroupFailuresTest extends Incident {
             spec.setReadAllMembers("true");
             spec.setMaximumRetries("5");
             spec.setInitialState(state);
+            spec.setStateRetention(retention);
             spec.setAddressTimeout(addressTimeout);
             spec.setRecoveryInterval("1");
             spec.setRecoveryRetries("1000");
@@ -81,13 +83,43 @@ class GroupFailuresTest extends Incident {
         try (Sender other = new Sender(second.port())) {
             other.put("ORDERS", Sender.text("poison"));
         }
-        ListenerPortMXBean port = await().until(() -> Ports.port("LP.ORDERS"),
-                known -> known.getStoppedBy().equals("POISON") && known.getState().equals("STOPPED"));
+        ListenerPortMXBean port = awaitStopByPoison();
         assertThat(List.of(traitsAfterPoll(port), traitsAfterPoll(port))).noneMatch(all -> all.contains("GONE"));
 
         await().ignoreExceptions().untilAsserted(() -> second.mqsc("CLEAR QLOCAL(ORDERS)"));
 
         await().until(() -> traitsAfterPoll(port).contains("MESSAGE_GONE"));
+    }
+
+    @Test
+    void afterARestartEveryMemberMustHaveBeenAskedForThatMessage() throws Exception {
+        adapter.setStateDirectory(directory.resolve("state").toString());
+        retention = "ALL";
+        second.mqsc("ALTER QLOCAL(ORDERS) BOTHRESH(0)");
+        deploy("STARTED", "60");
+        try (Sender other = new Sender(second.port())) {
+            other.put("ORDERS", Sender.text("poison"));
+        }
+        awaitStopByPoison();
+        undeploy("ORDERS");
+        sender.put("ORDERS", Sender.text("good"));
+        toSecond.refuse(true);
+        deploy("STARTED", "60");
+        ListenerPortMXBean port = awaitStopByPoison();
+        port.browseMessages("INPUT", 1);
+        assertThat(List.of(traitsAfterPoll(port), traitsAfterPoll(port))).noneMatch(all -> all.contains("GONE"));
+
+        toSecond.refuse(false);
+        await().until(() -> port.browseMessages("INPUT", 2).size() == 2);
+        assertThat(List.of(traitsAfterPoll(port), traitsAfterPoll(port))).noneMatch(all -> all.contains("GONE"));
+        await().ignoreExceptions().untilAsserted(() -> second.mqsc("CLEAR QLOCAL(ORDERS)"));
+
+        await().until(() -> traitsAfterPoll(port).contains("MESSAGE_GONE"));
+    }
+
+    private static ListenerPortMXBean awaitStopByPoison() {
+        return await().until(() -> Ports.port("LP.ORDERS"),
+                known -> known.getStoppedBy().equals("POISON") && known.getState().equals("STOPPED"));
     }
 
     private static String traitsAfterPoll(ListenerPortMXBean port) {

@@ -6,20 +6,25 @@ import static org.awaitility.Awaitility.await;
 
 import com.ibm.mq.MQException;
 import com.ibm.mq.MQMessage;
+import com.ibm.mq.MQQueueManager;
+import io.github.backstop.connector.MqConnector;
 import io.github.backstop.console.pages.failure.MessagePages;
 import io.github.backstop.console.testing.Http;
+import io.github.backstop.dlq.QueueWork;
 import io.github.backstop.fleet.member.TestServer;
 import io.github.backstop.port.management.ListenerPortMXBean;
 import io.github.backstop.port.state.PortIdentity;
 import jakarta.json.Json;
 import jakarta.json.JsonObject;
 import jakarta.resource.ResourceException;
+import java.io.BufferedReader;
 import java.io.StringReader;
 import java.io.UncheckedIOException;
 import java.net.ConnectException;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import javax.management.JMX;
 import org.junit.jupiter.api.AfterEach;
@@ -82,6 +87,18 @@ abstract class OperatedPort extends Incident {
     List<String> idsOn(String queue) {
         return queueManager.queue(queue).browse().stream()
                 .map(message -> "ID:" + HexFormat.of().formatHex(message.descriptor().messageId())).toList();
+    }
+
+    /** Does what {@code backstop dlq move} does, which tells no console. */
+    void moveUnseen(String from, String to) throws Exception {
+        MQQueueManager manager = new MqConnector(Map.of("connectionNameList",
+                "127.0.0.1(" + queueManager.port() + ")")).baseConnection();
+        try {
+            QueueWork.of("move", from, to, "", 1, 0).perform(manager, new BufferedReader(new StringReader("")),
+                    shown -> { });
+        } finally {
+            manager.disconnect();
+        }
     }
 
     /** Does what a page's button does. */

@@ -64,6 +64,33 @@ class TrueViewsTest extends OperatedPort {
         assertThat(search("order")).doesNotContain("Stopping port");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"move", "skip", "nothing"})
+    void aRestartKeepsWhatIsKnownOfTheMessageThatStoppedThePort(String action) throws Exception {
+        adapter.setStateDirectory(directory.resolve("state").toString());
+        queueManager.mqsc("ALTER QLOCAL(ORDERS) BOTHRESH(0)");
+        String id = put("order");
+        activate("ORDERS", spec -> spec.setStateRetention("ALL"));
+        await().until(() -> port.getStoppedBy().equals("POISON") && isSettled());
+        if (!action.equals("nothing")) {
+            assertThat(post("messages/" + id + "/" + action).status).isEqualTo(200);
+        }
+        put("second");
+
+        undeploy("ORDERS");
+        activate("ORDERS", spec -> spec.setStateRetention("ALL"));
+        await().until(() -> port.getStoppedBy().equals("POISON") && isSettled());
+        pollQueues();
+
+        assertThat(port.getDelivered()).isZero();
+        if (action.equals("nothing")) {
+            assertThat(console.send("GET /check")).contains("move the message");
+            moveUnseen("ORDERS", "OTHER");
+            pollQueues();
+        }
+        assertThat(console.send("GET /check")).containsIgnoringCase("ready to start");
+    }
+
     @Test
     void aStartAnswersWithTheDiagnosisOfAPortThatIsDownAgain() throws Exception {
         deploy(Trouble.STOPPED, "order");

@@ -4,25 +4,19 @@ package io.github.backstop.console.failures;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import com.ibm.mq.MQQueueManager;
-import io.github.backstop.connector.MqConnector;
 import io.github.backstop.console.deadletters.DeadLetters;
 import io.github.backstop.console.pages.HistoryServlet;
 import io.github.backstop.console.testing.Http;
 import io.github.backstop.console.testing.Pages;
-import io.github.backstop.dlq.QueueWork;
 import io.github.backstop.fleet.queues.Action;
 import io.github.backstop.ra.server.Ports;
 import jakarta.json.JsonObject;
-import java.io.BufferedReader;
-import java.io.StringReader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -31,6 +25,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The history of a failed message has each of its moves, in their order, and the commit that ends its way. */
 class WholeHistoryTest extends OperatedPort {
+
+    private static final String BACK = "MOVE .* was back on its input queue.*backstop dlq.*";
 
     @Test
     void aMessageIsMovedAtBothreshAndCommittedAfterANewDeploymentAndAResend() throws Exception {
@@ -200,16 +196,48 @@ class WholeHistoryTest extends OperatedPort {
         await().until(() -> now(id).isEmpty());
     }
 
-    /** Does what {@code backstop dlq move} does, which tells no console. */
-    private void moveUnseen(String from, String to) throws Exception {
-        MQQueueManager manager = new MqConnector(Map.of("connectionNameList",
-                "127.0.0.1(" + queueManager.port() + ")")).baseConnection();
-        try {
-            QueueWork.of("move", from, to, "", 1, 0).perform(manager, new BufferedReader(new StringReader("")),
-                    shown -> { });
-        } finally {
-            manager.disconnect();
-        }
+    @Test
+    void theMovesOfTheDlqCommandAreToldFromWhereTheMessageTurnsUp() throws Exception {
+        startedPort("ORDERS", -1);
+        String id = put("order");
+        String toBackoutQueue = "MOVE .* was moved to backout queue BOQ.*";
+        awaitStory(id, "FAILURE .*", toBackoutQueue);
+
+        moveUnseen("BOQ", "ORDERS");
+        awaitStory(id, "FAILURE .*", toBackoutQueue, BACK, "FAILURE .*", toBackoutQueue);
+
+        moveUnseen("BOQ", "DLQ");
+        String found = "MOVE .* was found on dead-letter queue DLQ.*";
+        awaitStory(id, "FAILURE .*", toBackoutQueue, BACK, "FAILURE .*", toBackoutQueue, found);
+
+        fixed = true;
+        moveUnseen("DLQ", "ORDERS");
+        awaitStory(id, "FAILURE .*", toBackoutQueue, BACK, "FAILURE .*", toBackoutQueue, found, BACK, "COMMIT .*");
+    }
+
+    @Test
+    @Tag("console")
+    void theDlqCommandBringsBackWhatAnOperatorHasMoved() throws Exception {
+        String id = deploy(Trouble.STOPPED, "order").get(0);
+        assertThat(post("messages/" + id + "/move").status).isEqualTo(200);
+        moveUnseen("BOQ", "ORDERS");
+        fixed = true;
+        post("start");
+
+        await().untilAsserted(() -> assertThat(story("kind=MOVE&kind=COMMIT&messageId=" + id)).zipSatisfy(
+                List.of("ACTION .* was moved to backout queue BOQ.*", BACK, "COMMIT .*"),
+                (line, pattern) -> assertThat(line).matches(pattern)));
+    }
+
+    @Test
+    @Tag("console")
+    void aBackoutQueueBehindAnAliasIsNoOtherPlace() throws Exception {
+        queueManager.mqsc("DEFINE QALIAS(ASIDE) TARGET(BOQ)\nALTER QLOCAL(ORDERS) BOQNAME(ASIDE)");
+        startedPort("ORDERS", -1);
+        String id = put("order");
+        await().until(() -> list(MessageQuery.ALL).size() == 1);
+
+        awaitStory(id, "FAILURE .*", "MOVE .* was moved to backout queue ASIDE.*");
     }
 
     private String now(String id) {

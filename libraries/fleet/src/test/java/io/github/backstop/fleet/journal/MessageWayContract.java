@@ -120,6 +120,28 @@ abstract class MessageWayContract {
         assertThat(pageByPage("ID:1")).containsExactly(Kind.COMMIT, Kind.ACTION, Kind.MOVE, Kind.FAILURE);
     }
 
+    @Test
+    void aReturnThatNobodyHasReportedGetsAnEntryUntilSomebodyDoes() {
+        MessageKey message = TestConsole.key("ID:1", "10", "a");
+        console.ports.failed(message, 1, "no");
+        console.advance(Duration.ofSeconds(1));
+        console.ports.moved(PORT, "ID:1", "was moved");
+        console.advance(Duration.ofSeconds(2));
+        console.ports.failed(TestConsole.key("ID:1", "11", "another with this id"), 1, "no");
+        console.ports.failed(message, 2, "on a server whose clock is ahead");
+        assertThat(pageByPage("ID:1")).containsExactly(Kind.FAILURE, Kind.FAILURE, Kind.MOVE, Kind.FAILURE);
+
+        console.advance(Duration.ofSeconds(1));
+        console.ports.moved(PORT, "ID:1", "was moved");
+        console.advance(Duration.ofSeconds(2));
+        commit(PORT, "ID:1", "10", "a", 1);
+        assertThat(pageByPage("ID:1")).startsWith(Kind.COMMIT, Kind.MOVE, Kind.MOVE, Kind.FAILURE);
+
+        console.journal.audit(new OperatorAction("olga", PORT, "", "resent", List.of("ID:1"))
+                .moving(TestConsole.START.plusSeconds(5)));
+        assertThat(pageByPage("ID:1")).startsWith(Kind.COMMIT, Kind.ACTION, Kind.MOVE, Kind.FAILURE);
+    }
+
     /** Never change these files. */
     @Test
     void readsTheRowsAndTheSpoolOfTheFirstReleaseWithCommits() throws Exception {

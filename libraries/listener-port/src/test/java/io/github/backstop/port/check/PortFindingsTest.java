@@ -47,6 +47,14 @@ class PortFindingsTest {
     }
 
     @Test
+    void aThresholdThatKeepsTheProfileOutComesWithItsCommand() {
+        assertThat(findings("BOTHRESH=1").findFirst().orElseThrow()).satisfies(finding -> {
+            assertThat(finding.fix().commands()).singleElement().asString().matches("ALTER QLOCAL.* BOTHRESH\\(0\\)");
+            assertThat(finding.text()).contains("BOTHRESH(1)").doesNotContain("ALTER");
+        });
+    }
+
+    @Test
     void severalSessionsAreNotSaidToKeepAnOrder() {
         assertThat(findings("subscription=DURABLE maximumSessions=10").map(Finding::text))
                 .anyMatch(text -> text.contains("all 10 sessions wait")).noneMatch(text -> text.contains("can pass"));
