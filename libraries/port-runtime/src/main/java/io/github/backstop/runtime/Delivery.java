@@ -55,6 +55,8 @@ public final class Delivery implements Admission {
     boolean hung;
     Outcome outcome; // null until it has ended, or its transaction has timed out
     volatile Map<String, String> traits = Map.of();
+    /** Whether its present message is a copy with a new id. Only the thread that entered uses it. */
+    boolean copy;
     /** Its messages that may have failed before; null without any. Only the thread that entered uses it. */
     Set<RepeatedDelivery> repeated;
 
@@ -94,6 +96,11 @@ public final class Delivery implements Admission {
     /** Gives the traits of a message whose id may not be unique. Call it before {@link #number} or {@link #started}. */
     public void identifiedBy(Map<String, String> messageTraits) {
         traits = messageTraits;
+    }
+
+    /** Says whether the message is a copy that has taken another's place. Call it before {@link #started}. */
+    public void isCopy(boolean ofAnother) {
+        copy = ofAnother;
     }
 
     /** Computed on demand, because only failures need it. */

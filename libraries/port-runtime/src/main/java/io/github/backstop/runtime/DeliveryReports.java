@@ -82,16 +82,17 @@ record DeliveryReports(ListenerPort port, GuardedState guarded, Judgement judgem
         return true;
     }
 
-    /** A redelivery needs no filter, which cannot yet know of a failure that has just happened on another server. */
+    /** A redelivery or a copy needs no filter, which cannot yet know what has just happened on another server. */
     private static void noteIfRepeated(Delivery delivery, String messageId, int count) {
+        boolean isKnown = count > 1 || delivery.copy;
         if (messageId == null
-                || (count <= 1 && !JournalRecorder.OF_THIS_SERVER.mayHaveFailed(messageId, delivery.traits))) {
+                || (!isKnown && !JournalRecorder.OF_THIS_SERVER.mayHaveFailed(messageId, delivery.traits))) {
             return;
         }
         if (delivery.repeated == null) {
             delivery.repeated = new LinkedHashSet<>();
         }
-        delivery.repeated.add(new RepeatedDelivery(messageId, delivery.fingerprint(), count));
+        delivery.repeated.add(new RepeatedDelivery(messageId, delivery.fingerprint(), count, delivery.copy));
     }
 
     void timedOut(Delivery delivery, FailureCause cause) {

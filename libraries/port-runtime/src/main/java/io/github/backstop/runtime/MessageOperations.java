@@ -179,7 +179,7 @@ public final class MessageOperations {
             PortMessage handled = PortMessage.MESSAGE_HANDLED;
             log.write(handled, port, id, done, name(operator));
             history.addMove(new HistoryEntry(began, handled.id(), handled.sentence(port, id, done, name(operator)), id,
-                    name(operator)), List.of(id));
+                    name(operator)), List.of(id), verb == MessageVerb.MOVE ? guarded.identity.destination() : "");
             if (verb == MessageVerb.MOVE) {
                 moved.incrementAndGet();
             }
@@ -220,7 +220,7 @@ public final class MessageOperations {
 
     /** As {@link #audit}, for messages that were taken off a queue from that time on. */
     public void auditMove(String operator, String text, List<String> messageIds, Instant began) {
-        report(operator, text, messageIds, began, history::addMove);
+        report(operator, text, messageIds, began, (entry, ids) -> history.addMove(entry, ids, ""));
     }
 
     /** As {@link #audit}, for what is in the journal already. */

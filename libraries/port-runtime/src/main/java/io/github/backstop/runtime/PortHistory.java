@@ -65,9 +65,9 @@ public final class PortHistory implements PortEventListener {
         keep(entry);
     }
 
-    /** The same for an action with which an operator has taken the messages off a queue. */
-    public synchronized void addMove(HistoryEntry entry, List<String> messageIds) {
-        JournalRecorder.OF_THIS_SERVER.movedByOperator(port, entry, messageIds);
+    /** The same for an operator's move, as {@link JournalRecorder#movedByOperator} takes it. */
+    public synchronized void addMove(HistoryEntry entry, List<String> messageIds, String input) {
+        JournalRecorder.OF_THIS_SERVER.movedByOperator(port, entry, messageIds, input);
         keep(entry);
     }
 

@@ -137,12 +137,12 @@ final class JmsTransfer {
                 : " (" + ReasonCode.nameOf(reason) + " " + reason + ")") + COPY;
     }
 
-    /** @param reason why it does not stay; 0: it says nothing of where it comes from */
+    /** @param reason why it does not stay; 0 for a skip or a resend */
     private void transfer(LimitedFactory factory, Order order, String to, int reason) throws JMSException {
         inTransaction(factory, order, session -> {
             Message message = order.from.whole(session, order.messageId).orElseThrow(order::notThere);
-            String copy = send(session, message, to, reason == 0 ? Map.of() : new Origin(order.from.queue(), reason,
-                    facts.failures(message)).properties(message));
+            String copy = send(session, message, to, reason == 0 ? Map.of(Origin.COPY_OF, order.messageId)
+                    : new Origin(order.from.queue(), reason, facts.failures(message)).properties(message));
             if (!session.getTransacted()) {
                 outside.requireHidden(factory, new JmsPlace(to, null), copy);
             }

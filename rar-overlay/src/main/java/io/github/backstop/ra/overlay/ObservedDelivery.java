@@ -6,6 +6,7 @@ import io.github.backstop.port.failure.FailedDelivery;
 import io.github.backstop.port.failure.Rejection;
 import io.github.backstop.port.verdict.DeliveryOutcome;
 import io.github.backstop.requeue.jms.JmsTraits;
+import io.github.backstop.requeue.jms.Origin;
 import io.github.backstop.runtime.Delivery;
 import io.github.backstop.runtime.ListenerPort;
 import jakarta.jms.JMSException;
@@ -136,6 +137,7 @@ final class ObservedDelivery {
             redelivered = message.getJMSRedelivered();
             count = message.propertyExists("JMSXDeliveryCount") ? message.getIntProperty("JMSXDeliveryCount") : 0;
             delivery.expiresAt(message.getJMSExpiration());
+            delivery.isCopy(Origin.isCopy(message));
         } catch (JMSException | RuntimeException e) {
             // what could be read counts
         }

@@ -17,12 +17,16 @@ import io.github.backstop.port.management.ScannedMessage;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Combines what the queue and the journal know of a message. Senders write some of it, so everything is bounded. */
 final class RowFactory {
     private final FailureQueue queue;
     private final boolean deadLetterQueue;
     private final boolean backoutQueue;
+    private final Set<String> names;
     private final Origins origins;
     private final Variants variants = new Variants();
 
@@ -30,6 +34,8 @@ final class RowFactory {
         this.queue = queue;
         deadLetterQueue = queue.isDeadLetterQueue();
         backoutQueue = !queue.backoutUsers().isEmpty();
+        names = Stream.concat(Stream.of(queue.name()), queue.users().stream().map(queue::nameFor))
+                .collect(Collectors.toSet());
         origins = new Origins(queue);
     }
 
@@ -59,7 +65,7 @@ final class RowFactory {
 
     Sighting sighting(ScannedMessage message, FailureSpan failures) {
         return new Sighting(failures.latest(), IdSearch.whole(message.name()),
-                (isDeadLetter(message) ? "dead-letter queue " : "backout queue ") + queue.name());
+                (isDeadLetter(message) ? "dead-letter queue " : "backout queue ") + queue.name(), names);
     }
 
     private boolean isDeadLetter(ScannedMessage message) {

@@ -73,8 +73,13 @@ final class EntryInserts {
         }
         Sightings.replaceBy(connection, batch.entries());
         Map<Boolean, List<PendingEntry>> byEarlierFailure = LaterCommits.partition(connection, commits);
-        insert(connection, byEarlierFailure.get(true));
-        return new Written(rows.size() + byEarlierFailure.get(true).size(), byEarlierFailure.get(false));
+        List<PendingEntry> kept = byEarlierFailure.get(true);
+        insert(connection, kept);
+        Returns.replaceBy(connection, batch.entries());
+        List<PendingEntry> returns = Returns.unreported(connection, Stream.concat(kept.stream(),
+                batch.entries().stream().filter(entry -> entry.is(JournalEntry.Kind.FAILURE))).toList());
+        insert(connection, returns);
+        return new Written(rows.size() + kept.size() + returns.size(), byEarlierFailure.get(false));
     }
 
     /** Writes entries in the caller's transaction. They get no fingerprint, which only a failure may have. */

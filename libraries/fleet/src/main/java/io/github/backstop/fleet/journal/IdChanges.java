@@ -6,6 +6,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -26,8 +27,21 @@ final class IdChanges {
                     EntryInserts.stored(change.getKey()), EntryInserts.stored(change.getValue())}).toList());
     }
 
+    /** Returns the keys under which each delivered message may have failed: with its id, and with each earlier one. */
+    static Map<PendingEntry, List<MessageKey>> keysOf(Connection connection, List<PendingEntry> deliveries)
+            throws SQLException {
+        Set<String> renamed = newAmong(connection, deliveries.stream().map(PendingEntry::storedId).toList());
+        Map<PendingEntry, List<MessageKey>> keys = new HashMap<>();
+        for (PendingEntry delivery : deliveries) {
+            String id = delivery.storedId();
+            Set<String> ids = renamed.contains(id) ? withEarlier(connection, List.of(id)) : Set.of(id);
+            keys.put(delivery, ids.stream().map(one -> new MessageKey(one, delivery.get("fingerprint"))).toList());
+        }
+        return keys;
+    }
+
     /** Returns those that a message got in place of another. */
-    static Set<String> newAmong(Connection connection, List<String> ids) throws SQLException {
+    private static Set<String> newAmong(Connection connection, List<String> ids) throws SQLException {
         Set<String> found = new TreeSet<>();
         for (List<String> part : Sql.partition(ids, IDS_PER_QUERY)) {
             found.addAll(Sql.query(connection, "select new_id from backstop_id_change where new_id in ("
@@ -57,7 +71,7 @@ final class IdChanges {
         return withLater(connection, next);
     }
 
-    private static Set<String> withLater(Connection connection, Collection<String> ids) throws SQLException {
+    static Set<String> withLater(Connection connection, Collection<String> ids) throws SQLException {
         return follow(connection, "select new_id from backstop_id_change where old_id", ids);
     }
 

@@ -192,9 +192,9 @@ final class JournalWriter {
         }
     }
 
-    /** The failure before this commit may still wait to be written on another server. */
+    /** The failure before this commit, or the id of its copy, may still wait to be written on another server. */
     private boolean mayBeEarly(PendingEntry commit) {
-        return !settings.dataSource().isEmpty() && commit.deliveryCount() > 1
+        return !settings.dataSource().isEmpty() && (commit.deliveryCount() > 1 || commit.isOfCopy())
                 && Duration.between(commit.at(), clock.instant()).abs().compareTo(OTHER_WRITERS) < 0;
     }
 }

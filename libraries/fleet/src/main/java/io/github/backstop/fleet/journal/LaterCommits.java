@@ -5,10 +5,8 @@ import io.github.backstop.fleet.journal.FailureMatches.Candidate;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 
 /**
  * Picks the commits that end a history. A port offers each that may, and a wrong one would tell an operator that a
@@ -21,13 +19,7 @@ final class LaterCommits {
     /** Separates the commits of messages that have failed from the others. */
     static Map<Boolean, List<PendingEntry>> partition(Connection connection, List<PendingEntry> commits)
             throws SQLException {
-        Set<String> renamed = IdChanges.newAmong(connection, commits.stream().map(LaterCommits::id).toList());
-        Map<PendingEntry, List<MessageKey>> keys = new HashMap<>();
-        for (PendingEntry commit : commits) {
-            Set<String> ids = renamed.contains(id(commit)) ? IdChanges.withEarlier(connection, List.of(id(commit)))
-                    : Set.of(id(commit));
-            keys.put(commit, ids.stream().map(id -> new MessageKey(id, commit.get("fingerprint"))).toList());
-        }
+        Map<PendingEntry, List<MessageKey>> keys = IdChanges.keysOf(connection, commits);
         Map<MessageKey, List<Candidate>> failures =
                 FailureMatches.of(connection, keys.values().stream().flatMap(List::stream).toList());
         Map<Boolean, List<PendingEntry>> parts = Map.of(true, new ArrayList<>(), false, new ArrayList<>());
@@ -66,11 +58,7 @@ final class LaterCommits {
     private static boolean wasMovedSince(Connection connection, PendingEntry commit, Candidate failure)
             throws SQLException {
         return !Sql.query(connection, "select 1 from backstop_entry where message_id = ? and kind = 'ACTION' and "
-                + EntryQueries.BY_OPERATOR + " and occurred_at >= ? limit 1", row -> 1, id(commit), failure.at())
-                .isEmpty();
-    }
-
-    private static String id(PendingEntry commit) {
-        return EntryInserts.stored(commit.get("messageId"));
+                + EntryQueries.BY_OPERATOR + " and occurred_at >= ? limit 1", row -> 1, commit.storedId(),
+                failure.at()).isEmpty();
     }
 }

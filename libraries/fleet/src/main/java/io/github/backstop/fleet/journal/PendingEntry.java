@@ -71,6 +71,16 @@ record PendingEntry(List<String> fields) {
         return get(MOVE).equals("true");
     }
 
+    /** Returns whether it is the commit of a copy that Backstop has made behind a wrapped adapter. */
+    boolean isOfCopy() {
+        return get("copy").equals("true");
+    }
+
+    /** Returns the id of its first message as the tables have it. */
+    String storedId() {
+        return EntryInserts.stored(get(MESSAGE_ID));
+    }
+
     Instant at() {
         return Instant.parse(get("at"));
     }

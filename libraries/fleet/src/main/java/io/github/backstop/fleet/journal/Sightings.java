@@ -12,32 +12,42 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** Stands in for the moves that nobody reports, as IBM's client makes them. An entry says only what was seen. */
+/** Stands in for the moves that nobody reports, such as those of IBM's client. An entry says only what was seen. */
 final class Sightings {
 
     private static final int IDS_PER_QUERY = 100;
     /** A port takes the time of its move after the commit, and a console can see the message in between. */
     private static final Duration REPORTING = Duration.ofSeconds(1);
 
-    private record Message(String id, String port) { }
+    private record Move(String messageId, String port, String text, Instant at) { }
 
     private Sightings() { }
 
-    /** Returns those that have no move since their failure. */
+    /** Returns those that have no move since their failure, or are on a queue that none of their moves names. */
     static List<Sighting> unexplained(Connection connection, List<Sighting> seen) throws SQLException {
-        Map<Message, Instant> lastMoves = new HashMap<>();
+        Map<String, List<Move>> moves = new HashMap<>();
         for (List<String> ids : Sql.partition(seen.stream().flatMap(Sightings::ids).distinct().toList(),
                 IDS_PER_QUERY)) {
-            Sql.query(connection, "select message_id, port, max(occurred_at) as last_move from backstop_entry "
+            Sql.query(connection, "select message_id, port, summary, max(occurred_at) as last_move from backstop_entry "
                     + "where message_id in (" + Sql.placeholders(ids.size()) + ") and (kind = 'MOVE' or "
-                    + EntryQueries.BY_OPERATOR + ") group by message_id, port",
-                    row -> Map.entry(new Message(row.getString(1), row.getString(2)),
+                    + EntryQueries.BY_OPERATOR + ") group by message_id, port, summary",
+                    row -> new Move(row.getString(1), row.getString(2), row.getString(3),
                             Sql.instant(row, "last_move").orElseThrow()), ids.toArray())
-                    .forEach(move -> lastMoves.put(move.getKey(), move.getValue()));
+                    .forEach(move -> moves.computeIfAbsent(move.messageId(), any -> new ArrayList<>()).add(move));
         }
-        return seen.stream().filter(one -> ids(one).map(id -> new Message(id, one.failure().port()))
-                .allMatch(message -> lastMoves.getOrDefault(message, Instant.MIN).isBefore(one.failure().at())))
-                .toList();
+        return seen.stream().filter(one -> !explain(
+                ids(one).flatMap(id -> moves.getOrDefault(id, List.of()).stream()).toList(), one)).toList();
+    }
+
+    /** Any port's move may name the queue, because the copies of a publication share their id. */
+    private static boolean explain(List<Move> moves, Sighting seen) {
+        JournalEntry failure = seen.failure();
+        return moves.stream().anyMatch(move -> move.port().equals(failure.port()) && !move.at().isBefore(failure.at()))
+                && moves.stream().anyMatch(move -> seen.names().stream().anyMatch(name -> names(move.text(), name)));
+    }
+
+    private static boolean names(String text, String queue) {
+        return Stream.of("", ",", ";", ".", ":").anyMatch(end -> (text + " ").contains(" " + queue + end + " "));
     }
 
     private static Stream<String> ids(Sighting seen) {

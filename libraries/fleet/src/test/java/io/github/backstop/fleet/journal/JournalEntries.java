@@ -42,6 +42,11 @@ public final class JournalEntries {
         return repeated;
     }
 
+    /** Commits the first delivery of a message that says that it is a copy. */
+    public void committedCopy(String port, String id) {
+        recorder.committed(port, new RepeatedDelivery(id, Fingerprint.NONE, 1, true), clock.instant());
+    }
+
     public void copied(String port, String oldId, String newId) {
         recorder.copied(port, oldId, newId);
     }

@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -94,7 +95,7 @@ abstract class MessageWayContract {
         console.ports.copied(PORT, "ID:failed", "ID:resent");
         console.ports.copied(PORT, "ID:healthy", "ID:skipped");
 
-        List.of("ID:resent", "ID:skipped").forEach(id -> console.ports.committed(PORT, id, Map.of(), 1));
+        List.of("ID:resent", "ID:skipped").forEach(id -> console.ports.committedCopy(PORT, id));
 
         assertThat(committed()).containsExactly("ID:resent");
         assertThat(pageByPage("ID:failed")).containsExactly(Kind.COMMIT, Kind.FAILURE);
@@ -104,19 +105,19 @@ abstract class MessageWayContract {
     void aReportReplacesASightingAndAnActionThatIsWrittenLateKeepsItsPlace() {
         console.ports.failed(TestConsole.key("ID:1", "10", "a"), 1, "no");
         List<Sighting> seen = List.of(new Sighting(console.written().history(HistoryQuery.latest(1)).get(0), "ID:1",
-                "backout queue BOQ"));
+                "backout queue BOQ", Set.of("BOQ")));
         console.journal.found(seen);
         console.journal.found(seen);
         assertThat(console.texts(Kind.MOVE)).singleElement().asString().contains("was found on backout queue BOQ");
 
-        console.ports.moved(PORT, "ID:1", "was moved");
+        console.ports.moved(PORT, "ID:1", "was moved to BOQ");
         console.journal.found(seen);
         console.advance(Duration.ofSeconds(2));
         commit(PORT, "ID:1", "10", "a", 1);
         console.journal.audit(new OperatorAction("olga", PORT, "job", "resent", List.of("ID:1"))
                 .moving(TestConsole.START.plusSeconds(1)));
 
-        assertThat(console.texts(Kind.MOVE)).containsExactly("resent", "message ID:1 was moved");
+        assertThat(console.texts(Kind.MOVE)).containsExactly("resent", "message ID:1 was moved to BOQ");
         assertThat(pageByPage("ID:1")).containsExactly(Kind.COMMIT, Kind.ACTION, Kind.MOVE, Kind.FAILURE);
     }
 

@@ -41,4 +41,19 @@ class PostgresMessageWayTest extends MessageWayContract {
             assertThat(committed()).containsExactly("ID:resent", "ID:retried");
         }
     }
+
+    @Test
+    void aCopyGetsItsCommitAlsoIfTheServerThatMadeItWritesLater() {
+        console.set("dataSource", "jdbc/journal").restart();
+        console.ports.failed(new MessageKey("ID:failed", ""), 1, "no");
+        try (TestConsole other = new TestConsole("two", store(), directory.resolve("two"))) {
+            other.ports.copied(PORT, "ID:failed", "ID:resent");
+            console.ports.committedCopy(PORT, "ID:resent");
+            assertThat(committed()).isEmpty();
+
+            other.deploy().written();
+
+            await().untilAsserted(() -> assertThat(committed()).containsExactly("ID:resent"));
+        }
+    }
 }

@@ -20,6 +20,13 @@ public record Origin(String queue, int reason, int failures) {
     public static final String MESSAGE_ID = "backstop_messageId";
     /** Property with the reason code for which it did not stay there. */
     public static final String REASON = "backstop_reason";
+    /** Property of a copy that an operator's skip or resend has made, with the id of the message that it replaces. */
+    public static final String COPY_OF = "backstop_copyOf";
+
+    /** Returns whether Backstop has sent the message in place of another, which had another id. */
+    public static boolean isCopy(Message message) throws JMSException {
+        return message.propertyExists(COPY_OF) || message.propertyExists(MESSAGE_ID);
+    }
 
     /** By name. */
     public Map<String, Object> properties(Message message) throws JMSException {

@@ -35,7 +35,8 @@ public final class EarlyCommits {
 
     /** Returns whether it has taken the commit, and so will pass it on if its message turns out to have failed. */
     boolean holdIfUnknown(String port, RepeatedDelivery delivery, Instant at) {
-        if (delivery.deliveryCount() > 1 || journal.failed().mayHave(delivery.messageId(), delivery.fingerprint())) {
+        if (delivery.deliveryCount() > 1 || delivery.copy()
+                || journal.failed().mayHave(delivery.messageId(), delivery.fingerprint())) {
             return false;
         }
         // The delivery began while there was room. If the filter is complete by now, the next release drops it.

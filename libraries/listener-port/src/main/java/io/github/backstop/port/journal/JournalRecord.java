@@ -62,7 +62,8 @@ record JournalRecord(List<String> fields, int rows, int room) {
         return new JournalRecord(List.of("kind", "COMMIT", "at", at.toString(), "port", port, "code", message.id(),
                 "text", cut(message.sentence(port, delivery.messageId())), "messageId", cut(delivery.messageId()),
                 "fingerprint", delivery.fingerprint().text(),
-                "deliveryCount", Integer.toString(delivery.deliveryCount())), 1, COMMITS);
+                "deliveryCount", Integer.toString(delivery.deliveryCount()), "copy", String.valueOf(delivery.copy())),
+                1, COMMITS);
     }
 
     /** @param isMove whether an operator has taken the messages off a queue */
@@ -78,6 +79,13 @@ record JournalRecord(List<String> fields, int rows, int room) {
         }
         messageIds.forEach(id -> Collections.addAll(fields, "messageId", cut(id)));
         return new JournalRecord(fields, Math.max(1, messageIds.size()), move ? BULK : JournalQueue.CAPACITY);
+    }
+
+    /** Says of an operator's move that it has taken the message off this input queue, and not put it back. */
+    JournalRecord takenOff(String queue) {
+        List<String> more = new ArrayList<>(fields);
+        Collections.addAll(more, "queue", queue);
+        return new JournalRecord(more, rows, room);
     }
 
     static JournalRecord copy(String oldId, String newId) {
