@@ -184,6 +184,7 @@ final class Consumer {
     private void stayStopped(LeftState left) {
         forgetStart();
         guarded.stoppedByFleet = left.byFleet();
+        guarded.stoppingMessage.resume(left);
         PortState.Stopped stopped = new PortState.Stopped(guarded.now(), left.by(),
                 left.by().savedReason(left.reason()),
                 halfOpen.stopped(left.by(), guarded.settings()) + restarts.announce(left.by()));

@@ -107,6 +107,8 @@ record DetailsReading(GuardedState guarded, Consumer consumer, PortState shown) 
         }
         if (guarded.stoppingMessage.isGone(shown)) {
             traits.add(Trait.MESSAGE_GONE);
+        } else if (guarded.stoppingMessage.isOutOfReach(shown)) {
+            traits.add(Trait.MESSAGE_OUT_OF_REACH);
         }
         if (outages().mode().queue().isPresent() && backoutQueue().isEmpty()) {
             traits.add(Trait.NO_BACKOUT_QUEUE);

@@ -35,7 +35,8 @@ public final class HostControl {
 
     /** Returns the state with which to open a port that takes this one's place. */
     public LeftState leftState() {
-        return guarded.read(() -> LeftState.of(guarded.state()).withFleet(guarded.isFleetStop(guarded.state())));
+        return guarded.read(() -> guarded.stoppingMessage.addTo(LeftState.of(guarded.state()))
+                .withFleet(guarded.isFleetStop(guarded.state())));
     }
 
     /** Makes a started port read its settings and open its consumer again. Deliveries in flight go on. */

@@ -50,6 +50,7 @@ final class SavedState implements PortEventListener {
         this.startedOnRequest = startedOnRequest;
         memory = builder.memory;
         scheduler = builder.scheduler;
+        guarded.stoppingMessage.whenRemoved(this::messageRemoved);
     }
 
     /** Returns why a restart would undo the last start or stop, or an empty sentence. */
@@ -67,7 +68,7 @@ final class SavedState implements PortEventListener {
             if (!byFleet || running || wouldStart(settings.initialState())) {
                 LeftState.of(state, settings.stateRetention()).ifPresent(stop -> {
                     holdsStop = true;
-                    save(() -> write(stop.withFleet(byFleet)));
+                    save(() -> write(guarded.stoppingMessage.addTo(stop).withFleet(byFleet)));
                 });
             }
             running = false;
@@ -110,6 +111,13 @@ final class SavedState implements PortEventListener {
             } catch (IOException e) {
                 // At most an earlier start stays saved, and the port says so if that ever overrides the setting.
             }
+        }
+    }
+
+    /** A skipped message is still on its queue, so no look could tell that after a restart. */
+    private synchronized void messageRemoved() {
+        if (holdsStop && unsaved == null && !closed) {
+            memory.recall().ifPresent(left -> save(() -> write(guarded.stoppingMessage.addTo(left))));
         }
     }
 

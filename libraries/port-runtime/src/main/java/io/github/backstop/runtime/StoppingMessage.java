@@ -10,9 +10,11 @@ import io.github.backstop.port.message.QueuedMessages;
 import io.github.backstop.port.message.WatchedQueues;
 import io.github.backstop.port.state.PortState;
 import io.github.backstop.port.state.StoppedBy;
+import io.github.backstop.runtime.retention.LeftState;
 import java.util.EnumSet;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
 
 /**
  * Knows whether the message that has stopped a port is still in its way. An operator's action says that at once, and
@@ -24,10 +26,13 @@ final class StoppingMessage implements PortEventListener {
             EnumSet.of(StoppedBy.POISON, StoppedBy.SEQUENTIAL_FAILURES, StoppedBy.NO_PLACE_FOR_MESSAGE);
 
     private final QueuedMessages messages;
-    /** Empty after a restart, and if IBM's client has found no place for a message. */
+    /** Empty if IBM's client has found no place for a message, and for a stop that 0.14.0 has saved. */
     private volatile String id = "";
     private volatile String reason = "";
     private volatile boolean removed;
+    /** For the coming event, which repeats a stop from before a restart. */
+    private final AtomicReference<LeftState.Message> saved = new AtomicReference<>(LeftState.Message.NONE);
+    private volatile Runnable removalListener = () -> { };
 
     StoppingMessage(QueuedMessages messages) {
         this.messages = messages;
@@ -36,14 +41,14 @@ final class StoppingMessage implements PortEventListener {
     @Override
     public void onEvent(PortEvent event) {
         PortState state = event.to();
-        boolean atMessage = AT_A_MESSAGE.contains(state.stoppedBy());
-        if (atMessage && !(event.from() instanceof PortState.Stopping)) {
-            id = event.failure().map(FailedDelivery::messageId).orElse("");
+        if (AT_A_MESSAGE.contains(state.stoppedBy()) && !(event.from() instanceof PortState.Stopping)) {
+            LeftState.Message earlier = saved.getAndSet(LeftState.Message.NONE);
+            id = event.failure().map(FailedDelivery::messageId).orElse(earlier.id());
             reason = state.sentence().plain();
-            removed = false;
+            removed = earlier.removed();
         }
         // Until the port has stopped, a delivery may still hide the message.
-        Optional<String> sought = atMessage && state instanceof PortState.Stopped ? Optional.of(id) : Optional.empty();
+        Optional<String> sought = isAtMessage(state) ? Optional.of(id) : Optional.empty();
         messages.watchedQueues().ifPresent(watch -> watch.lookFor(sought));
     }
 
@@ -56,12 +61,35 @@ final class StoppingMessage implements PortEventListener {
         String taken = IdSearch.whole(name);
         if (id.isEmpty() ? taken.equals(lastFailed) || Sentence.names(reason, taken) : taken.equals(id)) {
             removed = true;
+            removalListener.run();
         }
+    }
+
+    void whenRemoved(Runnable listener) {
+        removalListener = listener;
+    }
+
+    /** Adds what a restart would otherwise forget. */
+    LeftState addTo(LeftState left) {
+        return AT_A_MESSAGE.contains(left.by()) ? left.at(new LeftState.Message(id, removed)) : left;
+    }
+
+    /** Call it before the port enters that stop again. */
+    void resume(LeftState left) {
+        saved.set(left.message());
     }
 
     /** @param shown the state that operators see */
     boolean isGone(PortState shown) {
-        return shown instanceof PortState.Stopped && AT_A_MESSAGE.contains(shown.stoppedBy())
+        return isAtMessage(shown)
                 && (removed || messages.watchedQueues().filter(WatchedQueues::hasMissedMessage).isPresent());
+    }
+
+    boolean isOutOfReach(PortState shown) {
+        return isAtMessage(shown) && !messages.reachesInput();
+    }
+
+    private static boolean isAtMessage(PortState state) {
+        return state instanceof PortState.Stopped && AT_A_MESSAGE.contains(state.stoppedBy());
     }
 }

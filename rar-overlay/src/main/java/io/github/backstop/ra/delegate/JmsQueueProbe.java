@@ -42,11 +42,11 @@ public final class JmsQueueProbe implements QueueProbe {
     }
 
     @Override
-    public boolean misses(String messageId, QueuePoll poll) {
+    public Optional<Boolean> finds(String messageId, QueuePoll poll) {
         try {
-            return input().filter(queue -> !messages.has(queue, messageId)).isPresent();
+            return input().map(queue -> messages.has(queue, messageId));
         } catch (MessageRefusedException notBrowsable) {
-            return false;
+            return Optional.empty();
         }
     }
 

@@ -19,6 +19,9 @@ final class GroupWatch implements WatchedQueues {
     private final Roster roster;
     private final Function<Member, Running> start;
 
+    /** A copy, because the port asks under its own lock, and the roster calls the port under the roster's. */
+    private volatile boolean knowsAllMembers;
+
     // guarded by this
     private final Map<Member, Running> watches = new LinkedHashMap<>();
     private Optional<String> sought = Optional.empty();
@@ -35,6 +38,7 @@ final class GroupWatch implements WatchedQueues {
         List.copyOf(watches.keySet()).stream().filter(member -> !members.contains(member))
                 .forEach(member -> watches.remove(member).stop().run());
         members.forEach(member -> watches.computeIfAbsent(member, this::watch));
+        knowsAllMembers = !roster.hasStrangers();
     }
 
     private Running watch(Member member) {
@@ -59,17 +63,22 @@ final class GroupWatch implements WatchedQueues {
         all.forEach(watch -> watch.refresh(maxAge, wait));
     }
 
-    /** A stop that names no message may be older than the roster, and so come from a member that is not in it. */
     @Override
-    public synchronized void lookFor(Optional<String> messageId) {
-        sought = messageId.filter(id -> !id.isEmpty());
-        all().forEach(watch -> watch.lookFor(sought));
+    public void expire() {
+        all().forEach(WatchedQueues::expire);
     }
 
     @Override
+    public synchronized void lookFor(Optional<String> messageId) {
+        sought = messageId;
+        all().forEach(watch -> watch.lookFor(sought));
+    }
+
+    /** A stop may be older than the roster, and so come from a member that has not answered since. */
+    @Override
     public boolean hasMissedMessage() {
         List<WatchedQueues> all = all();
-        return !all.isEmpty() && all.stream().allMatch(WatchedQueues::hasMissedMessage);
+        return knowsAllMembers && !all.isEmpty() && all.stream().allMatch(WatchedQueues::hasMissedMessage);
     }
 
     @Override

@@ -221,6 +221,11 @@ final class Roster implements MembersMXBean {
         return known.values().stream().map(one -> one.member).toList();
     }
 
+    /** Returns whether an address has never answered, so that a member may be unknown. */
+    synchronized boolean hasStrangers() {
+        return !strangers.isEmpty();
+    }
+
     /** A bean's consumer has opened. {@link #closed} must follow. */
     synchronized void opened(Member member) {
         Known one = find(member);

@@ -92,21 +92,22 @@ public final class MqQueueProbe implements QueueProbe {
     }
 
     @Override
-    public boolean misses(String messageId, QueuePoll poll) {
+    public Optional<Boolean> finds(String messageId, QueuePoll poll) {
         if (!source.inputProblem().isEmpty()) {
-            return false;
+            return Optional.empty();
         }
         byte[] id = MessageName.parse(messageId).map(MessageName::bytes).orElse(null);
         try {
             Link link = link(poll);
-            return ask(poll, Boolean.class, link.id(), "message " + messageId + " on " + source.name(), () -> {
+            String question = "message " + messageId + " on " + source.name();
+            return Optional.of(ask(poll, Boolean.class, link.id(), question, () -> {
                 notes(poll).spent(OPEN_AND_CLOSE + 1);
                 try (QueueCursor cursor = QueueCursor.open(link.manager(), source.name(), QueueCursor.BROWSE)) {
-                    return cursor.next(id, 0, 0).isEmpty();
+                    return cursor.next(id, 0, 0).isPresent();
                 }
-            });
+            }));
         } catch (MessageRefusedException notBrowsable) {
-            return false;
+            return Optional.empty();
         }
     }
 

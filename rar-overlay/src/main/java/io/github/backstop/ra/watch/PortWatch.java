@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -66,6 +67,13 @@ public final class PortWatch implements WatchedQueues {
     }
 
     @Override
+    public Consumer<List<String>> listing() {
+        Optional<Sought> before = sought;
+        return ids -> before.ifPresent(message -> message.missed()
+                .set(message.messageId().isEmpty() ? ids.isEmpty() : !ids.contains(message.messageId())));
+    }
+
+    @Override
     public boolean hasMissedMessage() {
         return sought.filter(message -> message.missed().get()).isPresent();
     }
@@ -106,7 +114,8 @@ public final class PortWatch implements WatchedQueues {
             }
         }
         if (failures.isEmpty()) {
-            sought.ifPresent(message -> message.missed().set(probe.misses(message.messageId(), poll)));
+            sought.ifPresent(message -> probe.finds(message.messageId(), poll)
+                    .ifPresent(there -> message.missed().set(!there)));
         }
         samples = List.copyOf(found);
         problems = failures;

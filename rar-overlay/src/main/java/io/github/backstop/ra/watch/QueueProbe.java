@@ -17,12 +17,12 @@ public interface QueueProbe {
     Optional<QueueSample> sample(MessagePlace place, QueuePoll poll);
 
     /**
-     * Returns whether a browse of the input queue has missed the message; false if that cannot be told.
+     * Returns whether a browse of the input queue finds the message; empty if that cannot be told.
      *
      * @param messageId empty for any message
      */
-    default boolean misses(String messageId, QueuePoll poll) {
-        return false;
+    default Optional<Boolean> finds(String messageId, QueuePoll poll) {
+        return Optional.empty();
     }
 
     /** Returns why it does not try to read one of the port's queues; usually empty. */

@@ -228,7 +228,7 @@ public record PortRow(PortSignals signals, QueueFigures queues, ActivityChart ch
     }
 
     public boolean isBlocked() {
-        return isExplained() && port().hasMessageInItsWay();
+        return isExplained() && port().hasMessageInItsWay() && !port().details().has(Trait.MESSAGE_OUT_OF_REACH);
     }
 
     /** The provider's client does not report the messages that it moves. */

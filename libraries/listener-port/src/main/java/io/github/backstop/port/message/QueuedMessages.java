@@ -85,6 +85,11 @@ public interface QueuedMessages {
         return perform(MessageVerb.RESEND, place, messageId);
     }
 
+    /** Returns false if no operator can reach the port's waiting messages, as on another provider's topic. */
+    default boolean reachesInput() {
+        return true;
+    }
+
     /** Returns the queue of the port's durable subscription, if that is known without asking. */
     default Optional<String> subscriptionQueue() {
         return Optional.empty();

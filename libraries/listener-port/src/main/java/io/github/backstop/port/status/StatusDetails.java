@@ -42,6 +42,8 @@ public record StatusDetails(Set<Trait> traits, Fault fault, Fault failure, Fault
         EXPIRING,
         /** The message at which the port has stopped is no longer in its way. */
         MESSAGE_GONE,
+        /** The port can neither see nor move the message at which it has stopped. */
+        MESSAGE_OUT_OF_REACH,
         /** The running port's BOQNAME names no queue. */
         BACKOUT_QUEUE_MISSING
     }

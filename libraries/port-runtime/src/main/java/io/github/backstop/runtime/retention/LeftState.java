@@ -13,20 +13,37 @@ import java.util.Optional;
  * @param by      who stopped it; null if it was started
  * @param reason  of the stop, or empty
  * @param byFleet whether an operator stopped it on all servers, so that it ends with the fleet's stop
+ * @param message at which it has stopped
  */
-public record LeftState(StoppedBy by, Instant since, String reason, boolean byFleet) {
+public record LeftState(StoppedBy by, Instant since, String reason, boolean byFleet, Message message) {
+
+    /**
+     * @param id      empty if the stop names no message, or was saved by 0.14.0 or earlier
+     * @param removed whether an operator has taken it from its place since
+     */
+    public record Message(String id, boolean removed) {
+        public static final Message NONE = new Message("", false);
+    }
+
+    public LeftState(StoppedBy by, Instant since, String reason, boolean byFleet) {
+        this(by, since, reason, byFleet, Message.NONE);
+    }
 
     public LeftState(StoppedBy by, Instant since, String reason) {
         this(by, since, reason, false);
     }
 
     public LeftState withFleet(boolean stoppedByFleet) {
-        return new LeftState(by, since, reason, stoppedByFleet);
+        return new LeftState(by, since, reason, stoppedByFleet, message);
+    }
+
+    public LeftState at(Message stopping) {
+        return new LeftState(by, since, reason, byFleet, stopping);
     }
 
     /** Returns this stop without the exception or the bean's reason that it quotes. */
     public LeftState withoutQuote() {
-        return isStarted() ? this : new LeftState(by, since, by.savedReason(reason).plain(), byFleet);
+        return isStarted() ? this : new LeftState(by, since, by.savedReason(reason).plain(), byFleet, message);
     }
 
     public boolean isStarted() {
@@ -62,6 +79,7 @@ public record LeftState(StoppedBy by, Instant since, String reason, boolean byFl
 
     /** Compares all but the time. */
     public boolean meansTheSameAs(LeftState other) {
-        return other != null && by == other.by && reason.equals(other.reason) && byFleet == other.byFleet;
+        return other != null && by == other.by && reason.equals(other.reason) && byFleet == other.byFleet
+                && message.equals(other.message);
     }
 }

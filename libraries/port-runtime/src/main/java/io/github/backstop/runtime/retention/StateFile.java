@@ -99,7 +99,8 @@ public final class StateFile implements StateMemory {
             boolean byFleet = kept.containsKey("scope") ? kept.getProperty("scope").strip().equals(Scope.FLEET.name())
                     : StopWording.isOfAllServers(reason);
             return Optional.of(new LeftState(by, Instant.parse(kept.getProperty("since", "")), reason,
-                    byFleet && by == StoppedBy.OPERATOR));
+                    byFleet && by == StoppedBy.OPERATOR, new LeftState.Message(kept.getProperty("messageId", ""),
+                            Boolean.parseBoolean(kept.getProperty("messageRemoved")))));
         } catch (CharacterCodingException | IllegalArgumentException | DateTimeParseException e) {
             throw new IOException("the file is damaged", e);
         } catch (IOException e) {
@@ -147,6 +148,10 @@ public final class StateFile implements StateMemory {
         if (!left.isStarted()) {
             kept.setProperty("stoppedBy", left.by().name());
             kept.setProperty("scope", (left.byFleet() ? Scope.FLEET : Scope.SERVER).name());
+        }
+        if (!left.message().equals(LeftState.Message.NONE)) {
+            kept.setProperty("messageId", left.message().id());
+            kept.setProperty("messageRemoved", String.valueOf(left.message().removed()));
         }
         kept.setProperty("since", left.since().toString());
         kept.setProperty("reason", left.reason());

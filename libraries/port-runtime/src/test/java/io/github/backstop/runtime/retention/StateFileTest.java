@@ -30,6 +30,13 @@ class StateFileTest {
         return new StateFile(directory.resolve("made"), port);
     }
 
+    /** Never change this file. */
+    @Test
+    void readsTheMessageOfAStopAsTheFirstReleaseWithItHasSavedIt() {
+        assertThat(new StateFile(Path.of("src/test/resources/stop-with-message-1"), "LP.ORDERS").recall())
+                .map(LeftState::message).contains(new LeftState.Message("ID:414d51", true));
+    }
+
     @Test
     void whatIsRememberedIsRecalledByAnotherOneOfThePort() {
         LeftState left = new LeftState(StoppedBy.POISON, NOW, "3 failed deliveries = too many: caf\u00e9\nsecond line");

@@ -2,12 +2,15 @@
 package io.github.backstop.ra.delegate.ibm;
 
 import io.github.backstop.port.config.PortSettings;
+import io.github.backstop.port.message.MessagePlace;
+import io.github.backstop.port.message.QueueSample;
 import io.github.backstop.port.message.QueuedMessages;
 import io.github.backstop.port.message.WatchedQueues;
 import io.github.backstop.port.state.PortState;
 import io.github.backstop.ra.access.MqMessages;
 import io.github.backstop.ra.config.DelegateSettings;
 import io.github.backstop.ra.overlay.GatedEndpointFactory;
+import io.github.backstop.ra.watch.QueuePoll;
 import io.github.backstop.ra.watch.QueueProbe;
 import io.github.backstop.runtime.ListenerPort;
 import java.util.List;
@@ -110,10 +113,25 @@ public final class IbmRoute {
     }
 
     public QueuedMessages messages(QueuedMessages byJms, WatchedQueues watch) {
-        return new RoutedMessages(() -> decided().isPresent() ? own.messages() : byJms, watch);
+        return new RoutedMessages(() -> decided().isPresent() ? own.messages() : byJms, byJms, watch);
     }
 
     public QueueProbe probe(QueueProbe byJms) {
-        return (place, poll) -> (decided().isPresent() ? own.probe() : byJms).sample(place, poll);
+        return new QueueProbe() {
+            @Override
+            public Optional<QueueSample> sample(MessagePlace place, QueuePoll poll) {
+                return decided().map(OwnConnection::probe).orElse(byJms).sample(place, poll);
+            }
+
+            @Override
+            public Optional<Boolean> finds(String messageId, QueuePoll poll) {
+                return decided().map(OwnConnection::probe).orElse(byJms).finds(messageId, poll);
+            }
+
+            @Override
+            public String leftOut() {
+                return current().map(OwnConnection::probe).orElse(byJms).leftOut();
+            }
+        };
     }
 }

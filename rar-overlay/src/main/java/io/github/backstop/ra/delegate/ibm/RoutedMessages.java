@@ -14,7 +14,8 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** What operators do with messages, by whichever route the port has at that moment. */
-record RoutedMessages(Supplier<QueuedMessages> route, WatchedQueues watch) implements QueuedMessages {
+record RoutedMessages(Supplier<QueuedMessages> route, QueuedMessages byJms, WatchedQueues watch)
+        implements QueuedMessages {
 
     @Override
     public List<QueuedMessage> browse(MessagePlace place, int most) {
@@ -44,6 +45,12 @@ record RoutedMessages(Supplier<QueuedMessages> route, WatchedQueues watch) imple
     @Override
     public String perform(MessageVerb verb, MessagePlace place, String messageId) {
         return route.get().perform(verb, place, messageId);
+    }
+
+    /** A subscriber has no other route, and asking for the route may connect. */
+    @Override
+    public boolean reachesInput() {
+        return byJms.reachesInput();
     }
 
     @Override
