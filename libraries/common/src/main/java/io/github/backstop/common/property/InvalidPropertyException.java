@@ -21,6 +21,7 @@ public class InvalidPropertyException extends IllegalArgumentException {
     private final boolean needsRestart;
     private final transient Sentence sentence;
     private String command = "";
+    private String withoutCommand = "";
 
     /** @param allowed the valid values, to be read after "expected" */
     public InvalidPropertyException(String property, String value, String allowed) {
@@ -80,12 +81,18 @@ public class InvalidPropertyException extends IllegalArgumentException {
         InvalidPropertyException both = new InvalidPropertyException(property, value, allowed + alternative,
                 sentence.between("", alternative), needsRestart);
         both.command = mqsc;
+        both.withoutCommand = getMessage();
         return both;
     }
 
     /** @hidden Returns the command of {@link #orRun}; usually empty. */
     public String command() {
         return command;
+    }
+
+    /** @hidden Returns the message, for those who show {@link #command} apart. */
+    public String withoutCommand() {
+        return command.isEmpty() ? getMessage() : withoutCommand;
     }
 
     /** @hidden Returns the message, with the text of any other exception in a field of its own. */

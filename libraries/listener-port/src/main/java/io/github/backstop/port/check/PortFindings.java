@@ -94,9 +94,14 @@ public final class PortFindings {
     /** Takes the settings of the port itself if there is one, since it can know of more obstacles. */
     public static List<Finding> leftOut(String subject, PortSettings settings) {
         // The first is retryFor. The others only stand in for it.
-        return settings.leftOut().entrySet().stream().limit(1).map(value -> Rule.PROFILE_LEFT_OUT.of(subject,
-                "the port runs without the profile's " + value.getKey() + ", because " + value.getValue(),
-                "remove that obstacle, then restart the port")).toList();
+        return settings.refusals().entrySet().stream().limit(1).map(value -> Rule.PROFILE_LEFT_OUT.of(subject,
+                "the port runs without the profile's " + value.getKey() + ", because "
+                        + value.getValue().withoutCommand(), removeObstacle(value.getValue().command()))).toList();
+    }
+
+    private static Remedy removeObstacle(String command) {
+        return command.isEmpty() ? Remedy.of("remove that obstacle, then restart the port")
+                : Remedy.of("run", command).and(", ", "then restart the port");
     }
 
     /** Returns a finding if the server's configuration differs from the settings in force. */

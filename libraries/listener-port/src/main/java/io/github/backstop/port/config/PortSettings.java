@@ -18,7 +18,7 @@ import java.util.StringJoiner;
 /** The settings of a listener port, checked, each with the place it came from. Immutable. */
 public final class PortSettings {
     private final PropertyValues given;
-    private final Map<String, String> leftOut;
+    private final Map<String, InvalidPropertyException> leftOut;
     private final PropertyValues values;
     private final boolean hosted;
 
@@ -26,7 +26,8 @@ public final class PortSettings {
         this(given, Map.of(), DerivedDefaults.apply(given, Set.of()), hosted);
     }
 
-    private PortSettings(PropertyValues given, Map<String, String> leftOut, PropertyValues values, boolean hosted) {
+    private PortSettings(PropertyValues given, Map<String, InvalidPropertyException> leftOut, PropertyValues values,
+            boolean hosted) {
         this.hosted = hosted;
         this.given = given;
         this.leftOut = leftOut;
@@ -175,8 +176,8 @@ public final class PortSettings {
 
     /** Returns these settings without an inherited value that cannot work. */
     public PortSettings leavingOut(PropertyDefinition<?> property, InvalidPropertyException refusal) {
-        Map<String, String> more = new LinkedHashMap<>(leftOut);
-        more.put(property.name(), refusal.getMessage());
+        Map<String, InvalidPropertyException> more = new LinkedHashMap<>(leftOut);
+        more.put(property.name(), refusal);
         PropertyValues less = given.without(property);
         return new PortSettings(less, more, DerivedDefaults.apply(less, more.keySet()), hosted);
     }
@@ -191,6 +192,13 @@ public final class PortSettings {
 
     /** Returns the names of the profile's values that cannot apply to this port, each with the reason. */
     public Map<String, String> leftOut() {
+        Map<String, String> reasons = new LinkedHashMap<>();
+        leftOut.forEach((name, refusal) -> reasons.put(name, refusal.getMessage()));
+        return Collections.unmodifiableMap(reasons);
+    }
+
+    /** @hidden Returns the same with each refusal itself, which may have a command. */
+    public Map<String, InvalidPropertyException> refusals() {
         return Collections.unmodifiableMap(leftOut);
     }
 

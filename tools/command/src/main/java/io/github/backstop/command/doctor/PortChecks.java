@@ -60,7 +60,7 @@ record PortChecks(MQQueueManager manager, Map<String, String> given, AuthorityCh
                         PortFindings.of(subject, situation, true).stream())
                 .filter(one -> !OF_OTHER_QUEUES.contains(one.rule()) && one.severity() != Severity.NOTE)
                 .forEach(one -> found.add(new Finding(ERRORS.contains(one.rule()) ? Status.ERROR : Status.WARNING,
-                        subject, assumption() + one.text() + ". Fix: " + one.remedy(), commands(one, values))));
+                        subject, assumption() + one.text() + ". Fix: " + one.remedy(), commands(one))));
         if (situation.mode().pauses() && found.stream().noneMatch(one -> one.status() == Status.ERROR)) {
             found.addAll(putBacks(subject, name, queue, situation));
         }
@@ -71,14 +71,7 @@ record PortChecks(MQQueueManager manager, Map<String, String> given, AuthorityCh
         found.forEach(report);
     }
 
-    private static List<String> commands(io.github.backstop.port.check.Finding finding, Map<String, String> values) {
-        if (finding.rule().equals(Rule.PROFILE_LEFT_OUT.name())) {
-            Map<String, String> withoutThreshold = new LinkedHashMap<>(values);
-            withoutThreshold.put(SituationProperties.BOTHRESH.name(), "0");
-            String queue = Mqsc.quote(values.get(SituationProperties.QUEUE.name()));
-            return Situation.of(withoutThreshold).settings().leftOut().isEmpty()
-                    ? List.of("ALTER QLOCAL(" + queue + ") BOTHRESH(0)") : List.of();
-        }
+    private static List<String> commands(io.github.backstop.port.check.Finding finding) {
         // such a command is right only together with the change to the port
         return PortFindings.needsProfile(finding.rule(), finding.remedy()) ? List.of() : finding.fix().commands();
     }
