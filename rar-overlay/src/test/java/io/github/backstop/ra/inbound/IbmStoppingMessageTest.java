@@ -44,6 +44,17 @@ class IbmStoppingMessageTest extends IbmSite {
         }
     }
 
+    @Test
+    void aSubscriberSaysThatItCannotReachThatMessage() throws Exception {
+        queues("");
+        ListenerPortMXBean port = start("EAGER", Site.subscription("news", Site.durable("shop", "news", spec -> { })));
+        assertThat(port.getStatus().get("traits")).doesNotContain("MESSAGE_OUT_OF_REACH");
+
+        site.publish("news", "bad");
+
+        await().untilAsserted(() -> assertThat(port.getStatus().get("traits")).contains("MESSAGE_OUT_OF_REACH"));
+    }
+
     /** @param adaptersOwn properties that keep the port from a connection of its own; may be null */
     private ListenerPortMXBean stoppedByMessage(String adaptersOwn) throws Exception {
         ListenerPortMXBean port = start("EAGER", spec -> {

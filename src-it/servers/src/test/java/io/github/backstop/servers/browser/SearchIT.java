@@ -15,7 +15,11 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -24,6 +28,7 @@ import org.openqa.selenium.Keys;
 
 /** One order number is in each place where a message can be. The server "one" has the ports, and "two" has none. */
 @Tag("console")
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class SearchIT {
     private static final String ORDER = "ORD-4711";
 
@@ -72,12 +77,7 @@ class SearchIT {
     @ValueSource(strings = {"one", "two"})
     void thePageFindsItInEachPlaceAndLeadsToTheActions(String server) throws Exception {
         awaitHits(server, "STOPPING_PORT", "RETRYING", "WAITING", "BACKED_OUT", "DEAD_LETTER", "IN_TRASH");
-        Browser browser = fleet.browser;
-        browser.deleteCookies();
-        browser.visit(fleet.console(server));
-        browser.type("#user", Fleet.LOCAL_OPERATOR);
-        browser.type("#password", Keycloak.SECRET, Keys.ENTER);
-        browser.awaitText(".bar", Fleet.LOCAL_OPERATOR);
+        Browser browser = logIn(server);
 
         follow("Stopping port", "Failed at delivery", "Skip");
         follow("Retrying", "unknown currency", "Move");
@@ -86,6 +86,46 @@ class SearchIT {
         follow("Dead letter", "DLQ", "Resend");
         follow("In trash", "Message in the trash", "Restore");
         assertThat(browser.errors()).allMatch(error -> error.matches(".*responded with a status of 401.*"));
+    }
+
+    @Test
+    @Order(Order.DEFAULT + 1) // it ends a server
+    void everyPageShowsAnotherServersPortsOnAPhoneAlsoOnceThatServerIsGone() throws Exception {
+        Browser browser = logIn("two");
+        try (PageTour tour = new PageTour(browser, fleet.console("two"))) {
+            tour.visit("elsewhere-overview", "", "LP.CRATES");
+            tour.visit("elsewhere-stopped", "port?name=LP.CRATES", "Skip");
+            tour.visit("elsewhere-retrying", "port?name=LP.VOUCHERS", "Retry now");
+            tour.visit("elsewhere-settings", "port?name=LP.VOUCHERS&tab=settings", "retryFor");
+            tour.visit("elsewhere-causes", "failures", "Failed messages");
+            tour.visit("elsewhere-list", "messages?port=LP.PAYMENTS", "PAYMENTS.BOQ");
+            browser.click("#list tbody a");
+            tour.look("elsewhere-message", "Resend");
+            tour.visit("elsewhere-confirm", "confirm?verb=resend&port=LP.PAYMENTS", "Resend 1 message");
+            tour.visit("elsewhere-dead-letters", "dead-letters?name=LP.STOCK", "STOCK.BOQ");
+            tour.visit("elsewhere-jobs", "jobs", "Delete 1 message");
+            browser.click("main tbody a");
+            tour.look("elsewhere-job", "PAYMENTS.TRASH");
+            tour.visit("elsewhere-history", "history", "LP.STOCK");
+            tour.visit("elsewhere-explain", "explain?port=LP.CRATES", "What happens");
+            tour.visit("elsewhere-check", "check", "LP.CRATES");
+
+            fleet.servers.get("one").kill();
+
+            tour.visit("missing-overview", "", "No server runs this port");
+            tour.visit("missing-port", "port?name=LP.CRATES", "No server runs this port", "backstop retire");
+            tour.visit("missing-check", "check", "LP.CRATES");
+        }
+    }
+
+    private static Browser logIn(String server) {
+        Browser browser = fleet.browser;
+        browser.deleteCookies();
+        browser.visit(fleet.console(server));
+        browser.type("#user", Fleet.LOCAL_OPERATOR);
+        browser.type("#password", Keycloak.SECRET, Keys.ENTER);
+        browser.awaitText(".bar", Fleet.LOCAL_OPERATOR);
+        return browser;
     }
 
     private static void follow(String place, String... shown) throws Exception {

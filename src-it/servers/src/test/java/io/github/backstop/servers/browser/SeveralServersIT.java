@@ -176,6 +176,19 @@ class SeveralServersIT {
 
     @Test
     @Order(6)
+    void thePagesOfAPortThatIsStoppedOnOneServerFitAPhone() throws Exception {
+        logInWithPassword(Fleet.LOCAL_OPERATOR, fleet.console("one") + "port?name=LP.STOCK");
+        browser.click("[data-action=start][data-server-name=one]");
+        patiently().until(() -> state("one", "LP.STOCK").equals("STARTED"));
+        try (PageTour tour = new PageTour(browser, fleet.console("one"))) {
+            tour.visit("fleet-overview", "", "LP.STOCK", "1 of 2");
+            tour.visit("fleet-port", "port?name=LP.STOCK", "one", "two");
+            tour.visit("fleet-check", "check", "LP.STOCK");
+        }
+    }
+
+    @Test
+    @Order(7)
     void aResendOfThreeThousandOutlivesItsServer() throws Exception {
         fleet.forgetBookings();
         List<String> ids = fleet.send("PAYMENTS.BOQ", orders(3000));
@@ -208,6 +221,7 @@ class SeveralServersIT {
         browser.awaitText("#server", survivor);
         patiently().until(() -> !json(url("api/jobs/" + job)).getString("state").equals("RUNNING"));
         browser.awaitText(".heading .badge", "Done");
+        browser.photographForms("fleet-job");
         JsonObject end = json(url("api/jobs/" + job));
         assertThat(end.getInt("done") + end.getInt("inDoubt")).isEqualTo(3000);
         assertThat(fleet.booked()).as("the stop held on both").isEmpty();
