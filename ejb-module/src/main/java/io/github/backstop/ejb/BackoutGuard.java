@@ -88,8 +88,8 @@ final class BackoutGuard {
     void succeeded(Delivery delivery) {
         forget(delivery);
         if (delivery.repeated) {
-            JournalRecorder.OF_THIS_SERVER.committed("",
-                    new RepeatedDelivery(delivery.messageId, delivery.fingerprint, delivery.number), Instant.now());
+            JournalRecorder.OF_THIS_SERVER.committed("", new RepeatedDelivery(delivery.messageId,
+                    origin(delivery.message), delivery.fingerprint, delivery.number, false), Instant.now());
         }
     }
 

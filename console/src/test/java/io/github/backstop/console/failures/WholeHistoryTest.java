@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The history of a failed message has each of its moves, in their order, and the commit that ends its way. */
 class WholeHistoryTest extends OperatedPort {
 
-    private static final String BACK = "MOVE .* was back on its input queue.*backstop dlq.*";
+    private static final String BACK = "MOVE .* was back on input queue ORDERS.*backstop dlq.*";
 
     @Test
     void aMessageIsMovedAtBothreshAndCommittedAfterANewDeploymentAndAResend() throws Exception {
@@ -41,7 +41,7 @@ class WholeHistoryTest extends OperatedPort {
         String good = put("good order");
         run(request(Action.RESEND, EVERYTHING, ""));
 
-        awaitStory(id, "FAILURE .*", "MOVE .*", "ACTION resent from BOQ to ORDERS", "COMMIT .*");
+        awaitStory(id, "FAILURE .*", "MOVE .*", "ACTION resent from BOQ to ORDERS", "COMMIT .* from ORDERS .*");
         assertThat(processed).containsExactly("good order", "order");
         assertThat(story("messageId=" + good)).isEmpty();
         assertThat(story("kind=MOVE")).hasSize(2).last().isEqualTo("ACTION resent from BOQ to ORDERS");

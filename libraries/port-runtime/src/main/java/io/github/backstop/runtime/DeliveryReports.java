@@ -83,7 +83,7 @@ record DeliveryReports(ListenerPort port, GuardedState guarded, Judgement judgem
     }
 
     /** A redelivery or a copy needs no filter, which cannot yet know what has just happened on another server. */
-    private static void noteIfRepeated(Delivery delivery, String messageId, int count) {
+    private void noteIfRepeated(Delivery delivery, String messageId, int count) {
         boolean isKnown = count > 1 || delivery.copy;
         if (messageId == null
                 || (!isKnown && !JournalRecorder.OF_THIS_SERVER.mayHaveFailed(messageId, delivery.traits))) {
@@ -92,7 +92,8 @@ record DeliveryReports(ListenerPort port, GuardedState guarded, Judgement judgem
         if (delivery.repeated == null) {
             delivery.repeated = new LinkedHashSet<>();
         }
-        delivery.repeated.add(new RepeatedDelivery(messageId, delivery.fingerprint(), count, delivery.copy));
+        delivery.repeated.add(new RepeatedDelivery(messageId, guarded.identity.destination(), delivery.fingerprint(),
+                count, delivery.copy));
     }
 
     void timedOut(Delivery delivery, FailureCause cause) {

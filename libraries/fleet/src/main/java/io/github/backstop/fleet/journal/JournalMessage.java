@@ -17,8 +17,8 @@ final class JournalMessage {
     static final LogMessage FOUND = LogMessage.ofConsole("BSTP0759I",
             "message %s was found on %s. IBM's client, backstop dlq and other programs do not report their moves");
     static final LogMessage RETURNED = LogMessage.ofConsole("BSTP0760I",
-            "message %s was back on its input queue. No such move was reported, so backstop dlq or another program "
-                    + "may have made it");
+            "message %s was back on input queue %s. No such move was reported, so backstop dlq or another "
+                    + "program may have made it");
     static final LogMessage SPOOL_FAILED = LogMessage.ofConsole("BSTP0754W",
             "journal: unwritten entries could not be kept across the restart in %s: %s. The history lacks them. Let "
                     + "the server's user write there");

@@ -38,14 +38,15 @@ final class Returns {
         for (PendingEntry delivery : first) {
             Instant before = delivery.at().minusMillis(1);
             String port = delivery.get("port");
-            Optional<Instant> failed = keys.get(delivery).stream()
+            Optional<Candidate> failed = keys.get(delivery).stream()
                     .flatMap(key -> failures.getOrDefault(key, List.of()).stream())
                     .filter(failure -> failure.port().equals(port) && failure.at().isBefore(before))
-                    .map(Candidate::at).max(Comparator.naturalOrder());
-            if (failed.isPresent() && isSetAside(moves(connection, keys.get(delivery), failed.get()), port)) {
+                    .max(Comparator.comparing(Candidate::at));
+            if (failed.isPresent() && isSetAside(moves(connection, keys.get(delivery), failed.get().at()), port)) {
                 String id = delivery.get("messageId");
                 returns.add(new PendingEntry(List.of("kind", "MOVE", "at", before.toString(), "port", port, "code",
-                        JournalMessage.RETURNED.id(), "messageId", id, "text", JournalMessage.RETURNED.text(id))));
+                        JournalMessage.RETURNED.id(), "messageId", id,
+                        "text", JournalMessage.RETURNED.text(id, failed.get().queue()))));
             }
         }
         return returns;

@@ -37,14 +37,15 @@ public final class JournalEntries {
     public boolean committed(String port, String id, Map<String, String> traits, int delivery) {
         boolean repeated = delivery > 1 || recorder.mayHaveFailed(id, traits);
         if (repeated) {
-            recorder.committed(port, new RepeatedDelivery(id, Fingerprint.of(traits), delivery), clock.instant());
+            recorder.committed(port, new RepeatedDelivery(id, "ORDERS", Fingerprint.of(traits), delivery, false),
+                    clock.instant());
         }
         return repeated;
     }
 
     /** Commits the first delivery of a message that says that it is a copy. */
     public void committedCopy(String port, String id) {
-        recorder.committed(port, new RepeatedDelivery(id, Fingerprint.NONE, 1, true), clock.instant());
+        recorder.committed(port, new RepeatedDelivery(id, "ORDERS", Fingerprint.NONE, 1, true), clock.instant());
     }
 
     public void copied(String port, String oldId, String newId) {

@@ -41,7 +41,8 @@ public final class EarlyCommits {
         }
         // The delivery began while there was room. If the filter is complete by now, the next release drops it.
         room.decrementAndGet();
-        held.add(new String[] {port, delivery.messageId(), delivery.fingerprint().text(), at.toString()});
+        held.add(new String[] {port, delivery.messageId(), delivery.fingerprint().text(), at.toString(),
+            delivery.queue()});
         return true;
     }
 
@@ -54,7 +55,8 @@ public final class EarlyCommits {
     public void release() {
         room.set(0);
         for (String[] commit = held.poll(); commit != null; commit = held.poll()) {
-            RepeatedDelivery delivery = new RepeatedDelivery(commit[1], new Fingerprint(commit[2]), 1);
+            RepeatedDelivery delivery =
+                    new RepeatedDelivery(commit[1], commit[4], new Fingerprint(commit[2]), 1, false);
             if (journal.failed().mayHave(delivery.messageId(), delivery.fingerprint())) {
                 journal.offer(JournalRecord.commit(commit[0], delivery, Instant.parse(commit[3])).fields(), 1);
             }

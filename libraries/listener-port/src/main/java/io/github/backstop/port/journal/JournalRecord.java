@@ -59,8 +59,9 @@ record JournalRecord(List<String> fields, int rows, int room) {
 
     static JournalRecord commit(String port, RepeatedDelivery delivery, Instant at) {
         PortMessage message = PortMessage.DELIVERY_COMMITTED;
+        String from = delivery.queue().isEmpty() ? "" : " from " + delivery.queue();
         return new JournalRecord(List.of("kind", "COMMIT", "at", at.toString(), "port", port, "code", message.id(),
-                "text", cut(message.sentence(port, delivery.messageId())), "messageId", cut(delivery.messageId()),
+                "text", cut(message.sentence(port, delivery.messageId(), from)), "messageId", cut(delivery.messageId()),
                 "fingerprint", delivery.fingerprint().text(),
                 "deliveryCount", Integer.toString(delivery.deliveryCount()), "copy", String.valueOf(delivery.copy())),
                 1, COMMITS);

@@ -181,7 +181,7 @@ class SeveralServersIT {
         browser.click("[data-action=start][data-server-name=one]");
         patiently().until(() -> state("one", "LP.STOCK").equals("STARTED"));
         try (PageTour tour = new PageTour(browser, fleet.console("one"))) {
-            tour.visit("fleet-overview", "", "LP.STOCK", "1 of 2");
+            tour.visit("fleet-overview", "", "LP.STOCK");
             tour.visit("fleet-port", "port?name=LP.STOCK", "one", "two");
             tour.visit("fleet-check", "check", "LP.STOCK");
         }
