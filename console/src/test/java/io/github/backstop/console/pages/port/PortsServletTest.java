@@ -82,6 +82,18 @@ class PortsServletTest {
     }
 
     @Test
+    void offersNoActionOnAMessageThatThePortCannotReach() throws Exception {
+        new FakePort("LP", "STOPPED").with("StoppedBy", "POISON").with("LastFailedMessageId", "ID:4711")
+                .withStatus("traits", "MESSAGE_OUT_OF_REACH").in(server);
+        Http http = Http.get("/port", null).parameter("name", "LP").as(Http.OPERATOR);
+
+        page.doGet(http.request(), http.response());
+
+        assertThat(http.body.toString()).contains("own tools if it is still there", "history?messageId=ID")
+                .doesNotContain("data-message", "port/message?");
+    }
+
+    @Test
     void aLostMembersErrorStandsOnceOnItsPortsPage() throws Exception {
         new FakePort("LP", "STARTED").with("Problem", "member QM2 at b(1414) is not read: <b>no answer").in(server);
         FakeMembers.register(server, "LP");

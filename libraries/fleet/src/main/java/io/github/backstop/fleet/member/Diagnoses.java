@@ -260,9 +260,15 @@ public final class Diagnoses {
             case MEMBER -> new Advice("fix-member", "fix the cause on the server that stopped first");
             case CONFIGURATION -> new Advice("correct-setting", "correct the setting");
             case CLOSED, ADAPTER_STOPPED -> new Advice("start-application", "start its application");
-            default -> !isAtMessage() ? new Advice("fix", "fix the cause") : new Advice("fix-or-move",
-                    "fix the cause, or move the message" + target + ", or skip or delete it");
+            default -> isAtMessage() ? fixOrMove(target) : new Advice("fix", "fix the cause");
         };
+    }
+
+    private Advice fixOrMove(String target) {
+        return new Advice("fix-or-move", details.has(Trait.MESSAGE_OUT_OF_REACH)
+                ? "fix the cause, or remove the message with the provider's own tools if it is still there (the port "
+                        + "cannot see its subscription's messages)"
+                : "fix the cause, or move the message" + target + ", or skip or delete it");
     }
 
     private Advice makeRoom() {
