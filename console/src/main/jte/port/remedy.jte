@@ -35,7 +35,7 @@
     @if(withActions)@template.port.actions(visit, port.lastFailedMessageId(), "INPUT")@endif
   @endif
   @if(row.fleet().isMissing() && row.fleet().known().flatMap(KnownPort::lastRan).isPresent())
-    <p>It was last seen running at about @template.part.time(row.fleet().known().flatMap(KnownPort::lastRan).get())</p>
+    <p>A server last had it at about @template.part.time(row.fleet().known().flatMap(KnownPort::lastRan).get())</p>
   @endif
   @if(!details.isEmpty())
     <details><summary>Details</summary><pre tabindex="0">${FailureLines.of(details)}</pre></details>

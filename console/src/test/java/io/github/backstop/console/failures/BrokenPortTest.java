@@ -95,7 +95,7 @@ class BrokenPortTest extends Incident {
         String overview = overviewWith("2 ports: 1 missing, 1 started", ">200<", "40 backed out");
         assertThat(overview.substring(overview.indexOf("<tbody>"))).containsSubsequence("class=\"stopped attention\"",
                 "LP.REFUNDS", "Missing", "No server runs this port", "data-action=\"retire\"", "LP.ORDERS");
-        assertThat(console.page("LP.REFUNDS")).contains("No server runs this port", "last seen running", ">200<");
+        assertThat(console.page("LP.REFUNDS")).contains("No server runs this port", "last had it at", ">200<");
         assertThat(Scrapes.of(new Ports(MBEANS), console.fleet)).contains("backstop_fleet_port_servers{port=\""
                 + "LP.REFUNDS\"} 0", "backstop_missing_port_waiting_messages{port=\"LP.REFUNDS\"} 200");
         assertThat(console.send("GET /fleet/ports") + console.send("GET /ports")).doesNotContain("LP.REFUNDS");

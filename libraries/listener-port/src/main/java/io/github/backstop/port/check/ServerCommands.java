@@ -133,7 +133,8 @@ record ServerCommands(ServerSetup setup) {
 
     /** Micro's file has no separator but the end of a line, and a reason or a log entry has only one line. */
     private static Remedy postBootLines(List<String> commands) {
-        Remedy steps = Remedy.of("restart it with more in its --postbootcommandfile, after the adapter's deploy:");
+        Remedy steps = Remedy.of("restart the server with more in its --postbootcommandfile, after the adapter's "
+                + "deploy:");
         return new Remedy(steps.line() + " the line `" + String.join("` and, below it, the line `", commands) + "`",
                 steps.and(" ", Remedy.run(commands.toArray(String[]::new))).steps());
     }

@@ -48,8 +48,10 @@ class SearchIT {
                 DEFINE QLOCAL(VOUCHERS) BOQNAME(PAYMENTS.BOQ)
                 """);
         try (JMSContext context = Installation.connect(fleet.queueManager)) {
-            Stream.of("PAYMENTS", "PAYMENTS", "STOCK", "CRATES", "VOUCHERS")
+            Stream.of("PAYMENTS", "PAYMENTS", "CRATES", "VOUCHERS")
                     .forEach(queue -> Incident.send(context, queue, ORDER, "currency"));
+            // A dead letter gets a new id, so only a body of its own is sure to lead to its cause.
+            Incident.producer(context, ORDER, "currency").send(context.createQueue("STOCK"), ORDER);
             awaitHits("one", "STOPPING_PORT", "RETRYING", "BACKED_OUT", "BACKED_OUT", "DEAD_LETTER");
             Incident.send(context, "CRATES", ORDER, "none");
         }
@@ -97,7 +99,7 @@ class SearchIT {
             tour.visit("elsewhere-stopped", "port?name=LP.CRATES", "Skip");
             tour.visit("elsewhere-retrying", "port?name=LP.VOUCHERS", "Retry now");
             tour.visit("elsewhere-settings", "port?name=LP.VOUCHERS&tab=settings", "retryFor");
-            tour.visit("elsewhere-causes", "failures", "Failed messages");
+            tour.visit("elsewhere-causes", "failures", "2 failed messages in 1 group");
             tour.visit("elsewhere-list", "messages?port=LP.PAYMENTS", "PAYMENTS.BOQ");
             browser.click("#list tbody a");
             tour.look("elsewhere-message", "Resend");
