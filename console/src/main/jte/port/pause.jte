@@ -7,7 +7,7 @@
 @if(!port.pause().detail().isEmpty() && port.details().fault().problem().isEmpty())
   <p>The last attempt failed: <bdi>${port.pause().detail()}</bdi></p>
 @endif
-<p class="quiet">Next attempt:
+<p class="quiet">${port.condition() == Condition.RETRYING ? "Next retry" : "Next test of whether the outage is over"}:
   @if(port.pause().nextAttempt().isEmpty())running now@else@template.part.time(port.pause().nextAttempt())@endif</p>
 @if(visit.operator() && port.condition() == Condition.PAUSED)
   <p class="buttons">

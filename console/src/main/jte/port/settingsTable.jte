@@ -4,7 +4,7 @@
 @param String label
 @param List<SettingsSection.Setting> settings
 <table class="settings" aria-label="${label}">
-  <thead><tr><th>Setting</th><th>In force</th><th>Source</th><th>Meaning</th></tr></thead>
+  <thead><tr><th>Setting</th><th>Active value</th><th>Source</th><th>Meaning</th></tr></thead>
   <tbody>
   @for(SettingsSection.Setting setting : settings)
     <tr>
