@@ -10,6 +10,7 @@ import io.github.backstop.description.model.Console;
 import io.github.backstop.description.model.DataSource;
 import io.github.backstop.description.model.Description;
 import io.github.backstop.description.model.Destination;
+import io.github.backstop.description.model.EntryValues;
 import io.github.backstop.description.model.Factory;
 import io.github.backstop.description.model.Port;
 import io.github.backstop.description.model.Server;
@@ -73,7 +74,8 @@ class FormatOneTest {
                 "freight-ejb.jar", new ApplicationModule("freight-ejb.jar",
                         Map.of("BookingMDB", booking, "TariffMDB", tariff), Map.of(), Map.of()),
                 "freight-web.war", new ApplicationModule("freight-web.war", Map.of(),
-                        Map.of("jms/Out", "jms/freight/Bookings"), Map.of("debug", "off"))));
+                        Map.of("jms/Out", "jms/freight/Bookings"),
+                        Map.of("debug", "off", "greeting", EntryValues.of("Dear ${name}")))));
     }
 
     @Test

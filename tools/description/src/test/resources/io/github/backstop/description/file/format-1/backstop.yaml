@@ -86,5 +86,6 @@ applications:
           jms/Out: jms/freight/Bookings
         environment:
           debug: off
+          greeting: Dear $${name}
 console:
   operatorPassword: ${OPERATOR_PASSWORD}
