@@ -248,7 +248,7 @@ class SubscriberTest extends WatchedOrders {
 
         await().untilAsserted(() -> assertThat(console.tab(PORT, "events")).contains("BSTP0012W"));
         assertThat(console.tab(PORT, "events")).doesNotContain("stays on the queue", "data-action=\"move\"", "or move")
-                .contains("no exchange rate", "publications are lost");
+                .contains("no exchange rate", "Publications are lost");
     }
 
     @Test

@@ -77,7 +77,7 @@ class ComparedServersTest {
         startAdapter(two, "0.14.0 (commit 704c80b1f)", "10.0.0.0");
         await().until(() -> one.fleet.portsElsewhere().contains(PORT) && check().contains("0.14.0"));
 
-        assertThat(one.send(skip)).startsWith("409").contains("server two", "adapter 0.14.0", "finish the upgrade");
+        assertThat(one.send(skip)).startsWith("409").contains("server two", "adapter 0.14.0", "Finish the upgrade");
         assertThat(port.asked).isEmpty();
 
         two.jmx.unregisterMBean(new ObjectName("io.github.backstop:type=Release,id=10.0.0.0"));

@@ -53,7 +53,7 @@ class MixedReleasesTest {
             throws Exception {
         deploy(part, release);
 
-        assertThat(server.send(SKIP)).startsWith("409").contains(named, "finish the upgrade");
+        assertThat(server.send(SKIP)).startsWith("409").contains(named, "Finish the upgrade");
         assertThat(port.asked).isEmpty();
         assertThat(server.overview()).contains("LP.ORDERS");
         assertThat(new Ports(server.fleet.mbeans()).signals()).hasSize(1);

@@ -42,6 +42,6 @@ class PublicAuthoritiesTest {
     void theRootsOfTheJdkNeedAPeerNameAlsoIfTheUserHasChosenThem() {
         assertThatThrownBy(() -> ConnectionConfig.of(Map.of("sslCipherSuite", Stranger.CIPHER,
                 "sslTrustStore", Stranger.ROOTS_OF_THE_JDK.toString(), "sslTrustStorePassword", Stranger.PASSWORD)))
-                .hasMessageContainingAll("cacerts trusts a public authority", "set sslPeerName");
+                .hasMessageContainingAll("cacerts trusts a public authority", "Set sslPeerName");
     }
 }

@@ -142,7 +142,7 @@ class SecureConnectionTest {
     @EnumSource
     void refusesToTrustEveryPublicCertificate(ClientApi api) throws Exception {
         String anyPeer = "sslPeerName= sslTrustStore= sslTrustStorePassword=";
-        assertThat(api.failure(with(anyPeer))).contains("any public", "set sslPeerName", "a trust store");
+        assertThat(api.failure(with(anyPeer))).contains("any public", "Set sslPeerName", "a trust store");
 
         api.connect(with("sslPeerName="));
         assertThat(api.failure(with("sslTrustStore= sslTrustStorePassword="))).contains("certification path");

@@ -83,7 +83,7 @@ class StrangerTest {
     @EnumSource
     void theJvmsStoreIsJudgedByItsContent(ClientApi api) throws Exception {
         jvmTrusts(stranger.publicStore());
-        assertThat(api.failure(cipherAlone())).contains(REFUSAL, "public.p12", "set sslPeerName");
+        assertThat(api.failure(cipherAlone())).contains(REFUSAL, "public.p12", "Set sslPeerName");
         assertThatThrownBy(() -> ConnectionConfig.of(cipherAlone())).hasMessageContainingAll(REFUSAL, "sslTrustStore");
         api.connect(trusting(stranger.companyStore(), cipherAlone()));
 

@@ -5,6 +5,7 @@ import com.ibm.mq.MQException;
 import com.ibm.mq.MQMessage;
 import com.ibm.mq.MQQueueManager;
 import com.ibm.mq.constants.CMQC;
+import io.github.backstop.common.log.Sentences;
 import io.github.backstop.connector.move.MessageName;
 import io.github.backstop.connector.move.QueueCursor;
 import io.github.backstop.port.config.PortSettings;
@@ -234,12 +235,13 @@ public final class MqQueueProbe implements QueueProbe {
 
     private String advice(MQException failure) {
         if (MqFailure.isRefusedLogin(failure)) {
-            return "; " + MqFailure.LOGIN_ADVICE;
+            return ". " + Sentences.capital(MqFailure.LOGIN_ADVICE);
         }
         if (failure.getReason() == CMQC.MQRC_NOT_AUTHORIZED) {
-            return "; give the port's user +inq on its queues and on the queue manager";
+            return ". Give the port's user +inq on its queues and on the queue manager";
         }
-        return MqFailure.of(failure).kind() == MqFailure.Kind.CONNECTION_LOST ? "; restore the connection"
-                : ConnectAdvice.of(failure, connections.settings()).map(advice -> "; " + advice.text()).orElse("");
+        return MqFailure.of(failure).kind() == MqFailure.Kind.CONNECTION_LOST ? ". Restore the connection"
+                : ConnectAdvice.of(failure, connections.settings())
+                        .map(advice -> ". " + Sentences.capital(advice.text())).orElse("");
     }
 }

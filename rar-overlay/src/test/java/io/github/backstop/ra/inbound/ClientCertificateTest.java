@@ -64,7 +64,7 @@ class ClientCertificateTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"-9, -1, expired on, -1, put a renewed certificate", "1, 90, is not valid before, 1, clock"})
+    @CsvSource({"-9, -1, expired on, -1, a renewed certificate", "1, 90, is not valid before, 1, clock"})
     @Tag("slow")
     void aPortNamesItsCertificateAndCommitsOnceThatIsReplaced(int from, int until, String words, int day, String advice)
             throws Exception {

@@ -114,7 +114,7 @@ class SharedQueueWatchTest {
         port.refreshWatchedQueues(0, PATIENCE);
         assertThat(depths(port)).isEmpty();
         assertThat(log.lines()).filteredOn(line -> line.startsWith("BSTP0159W port watchQ1")).singleElement().asString()
-                .contains("restore the connection").doesNotContain("+inq");
+                .contains("Restore the connection").doesNotContain("+inq");
 
         site.startQueueManager(listener);
         port.refreshWatchedQueues(0, PATIENCE);

@@ -171,7 +171,7 @@ class AcceptanceSuiteTest {
 
         environment.put("MQ_PREFIX", "DEV.OTHER.");
         assertThat(run()).isOne();
-        assertThat(report()).contains("apply acceptance.mqsc");
+        assertThat(report()).contains("Apply acceptance.mqsc");
 
         environment.put("MQ_USER", "alice");
         assertThat(run()).isOne();

@@ -100,14 +100,14 @@ abstract class StrangerContract {
     }
 
     @ParameterizedTest
-    @CsvSource({"ALONE, set sslPeerName", "TABLE, certificatePeerName"})
+    @CsvSource({"ALONE, Set sslPeerName", "TABLE, certificatePeerName"})
     void aFactoryRefuses(String way, String fix) {
         assertThat(sendWith(way)).contains("trusts a public authority", fix);
         assertThat(queues.texts("SENT")).doesNotContain(way);
     }
 
     @ParameterizedTest
-    @CsvSource({"ALONE, set sslPeerName", "TABLE, certificatePeerName"})
+    @CsvSource({"ALONE, Set sslPeerName", "TABLE, certificatePeerName"})
     void aPortRefuses(String way, String fix) {
         await().until(() -> queues.depth(way) == 0 || server.output().lines()
                 .anyMatch(line -> line.contains(way) && line.contains("trusts a public") && line.contains(fix)));

@@ -74,7 +74,7 @@ class ScratchProbesTest {
                     }
                 })));
         return Stream.concat(ports, Stream.of(
-                fault("qmid", "the connection reached", frame -> {
+                fault("qmid", "The connection reached", frame -> {
                     if (frame.is(SegmentType.INITIAL_DATA)) {
                         frame.replace("QM1_2", "QM1_1");
                     }

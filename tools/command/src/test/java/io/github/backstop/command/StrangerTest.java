@@ -32,7 +32,7 @@ class StrangerTest {
             System.setProperty("javax.net.ssl.trustStore", stranger.publicStore().toString());
             System.setProperty("javax.net.ssl.trustStorePassword", Stranger.PASSWORD);
 
-            assertRefused(CommandRun.of(byCipher), "set sslPeerName");
+            assertRefused(CommandRun.of(byCipher), "Set sslPeerName");
             assertRefused(CommandRun.of(byTable), "channel TLS in table", "certificatePeerName");
             assertThat(mq.queue("Q").depth()).isZero();
 

@@ -90,7 +90,7 @@ class LibertyEditTest {
         String report = input.migrate(input.write("server.xml",
                 "<server><variable name='stage' defaultValue='dev'/><include location='env/${stage}.xml'/></server>"));
 
-        assertThat(report).containsPattern("BSTP2409W .*location of an include.* dev is taken, its default")
+        assertThat(report).containsPattern("BSTP2409W .*location of an include.* It takes dev, its default")
                 .contains("Only edited/ covers [" + Path.of("env/prod.xml") + "]");
         assertThat(input.written("edited/server.xml")).contains("<include location='env/${stage}.xml'/>",
                 "backstop.rar\"><properties.backstop reconnectionRetryInterval=\"300000\"/>");

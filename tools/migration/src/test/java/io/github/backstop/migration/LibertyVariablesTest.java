@@ -62,7 +62,7 @@ class LibertyVariablesTest {
 
         migrate("", "hostName='${mq.host}'");
 
-        assertThat(input.findings()).contains(value + " is taken, from bootstrap.properties");
+        assertThat(input.findings()).contains("replaced by " + value + ", from bootstrap.properties");
     }
 
     @ParameterizedTest
@@ -142,7 +142,7 @@ class LibertyVariablesTest {
     @Test
     void aFixedValueThatNoEnvironmentFileCanHoldIsTakenWithAFinding() throws Exception {
         assertThat(migrate("<variable name='hosts' value='${env.A}(1),b(2)'/>", "connectionNameList='${hosts}'"))
-                .contains("${env.A}(1),b(2) is taken, from server.xml:1");
+                .contains("replaced by ${env.A}(1),b(2), from server.xml:1");
         assertThat(input.written("wildfly.cli")).contains("\"${env.A}(1),b(2)\"");
     }
 

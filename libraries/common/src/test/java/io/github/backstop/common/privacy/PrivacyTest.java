@@ -186,7 +186,7 @@ class PrivacyTest {
     void soDoesOneThatBothLimitsViewersAndAllowsThemTheTexts() throws IOException {
         Privacy privacy = rules("limit viewers\nallow texts-for-viewers");
 
-        assertThat(privacy.problem()).contains("remove one");
+        assertThat(privacy.problem()).contains("Remove one");
         assertThat(privacy.limitsViewers()).isTrue();
     }
 

@@ -30,7 +30,8 @@ public final class PortFindings {
     private static final Set<Kind> OF_COUNTING = EnumSet.of(Kind.THRESHOLD_ZERO, Kind.THRESHOLD_NOT_BELOW_RETRIES,
             Kind.STOPS_AT_FIRST_FAILURE, Kind.OUTAGE_MOVES_ALL, Kind.PARTIAL_OUTAGE_MOVES);
     private static final String SET_PROFILE = "set profile=production";
-    private static final String FREE_PROFILE = "remove what keeps the port from using the profile's retryFor";
+    private static final String FREE_PROFILE = "remove what keeps the port from using the production profile's "
+            + "retryFor";
     private static final Duration LONGEST_ABSENCE = Duration.ofDays(7);
 
     private PortFindings() { }
@@ -95,7 +96,7 @@ public final class PortFindings {
     public static List<Finding> leftOut(String subject, PortSettings settings) {
         // The first is retryFor. The others only stand in for it.
         return settings.refusals().entrySet().stream().limit(1).map(value -> Rule.PROFILE_LEFT_OUT.of(subject,
-                "the port runs without the profile's " + value.getKey() + ", because "
+                "the port runs without the production profile's " + value.getKey() + ", because "
                         + value.getValue().withoutCommand(), removeObstacle(value.getValue().command()))).toList();
     }
 

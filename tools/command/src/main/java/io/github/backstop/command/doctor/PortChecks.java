@@ -96,8 +96,9 @@ record PortChecks(MQQueueManager manager, Map<String, String> given, AuthorityCh
         if (port.refusal().isPresent() || port.revises(situation.settings())) {
             return List.of(new Finding(port.refusal().isPresent() ? Status.ERROR : Status.WARNING, subject,
                     port.refusal().map(refusal -> "the port would not start: " + refusal.getMessage())
-                            .orElseGet(() -> "the port would run without the profile's value: " + port.settings()
-                                    .leftOut().get(situation.mode().isTimed() ? "retryFor" : "outageDetection")),
+                            .orElseGet(() -> "the port would run without the production profile's value: "
+                                    + port.settings().leftOut()
+                                            .get(situation.mode().isTimed() ? "retryFor" : "outageDetection")),
                     List.of(authorities.grant(Resource.INPUT, target, Feature.OUTAGE_DETECTION.on(Resource.INPUT)))));
         } else if (!target.equals(name)) {
             found.add(Finding.ok(subject, "it takes no puts, so messages are put back on " + target));

@@ -20,8 +20,7 @@ public final class Advice {
         List<String> lines = new ArrayList<>();
         if (!outages(plan).isEmpty()) {
             lines.add("BSTP2412W as on the old server, good messages count as poison while a database is down, and a "
-                    + "port stops if it cannot reach its queue manager " + reconnectionLimit(plan) + ". To avoid both, "
-                    + "migrate with --profile production");
+                    + "port stops if it cannot reach its queue manager " + reconnectionLimit(plan));
         }
         if (!onQueues(plan).isEmpty()) {
             lines.add("BSTP2405I to outlast outages, consider --profile production, or retryFor=900 with BOTHRESH(0). "
