@@ -186,7 +186,7 @@ final class Consumer {
         guarded.stoppedByFleet = left.byFleet();
         guarded.stoppingMessage.resume(left);
         PortState.Stopped stopped = new PortState.Stopped(guarded.now(), left.by(),
-                left.by().savedReason(left.reason()),
+                left.by().savedReason(left.reason()).about(left.message().id()),
                 halfOpen.stopped(left.by(), guarded.settings()) + restarts.announce(left.by()));
         if (left.by() == StoppedBy.INITIAL_STATE) {
             guarded.transition(stopped, Optional.empty());

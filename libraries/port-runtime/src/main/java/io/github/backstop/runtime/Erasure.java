@@ -28,9 +28,14 @@ record Erasure(GuardedState guarded, PortOutages outages, PortHistory history, S
         boolean failed = guarded.failureBehindState.filter(one -> one.messageId().equals(messageId)).isPresent();
         if (failed) {
             guarded.failureBehindState = guarded.failureBehindState.map(FailedDelivery::withoutTexts);
-        } else if (guarded.failureBehindState.isPresent() || !Sentence.names(reason.plain(), messageId)) {
+        } else if (guarded.failureBehindState.isPresent() || !isAbout(reason, messageId)) {
             return false;
         }
         return reason.eraseQuote();
+    }
+
+    private static boolean isAbout(Sentence reason, String messageId) {
+        return reason.messageId().isEmpty() ? Sentence.names(reason.plain(), messageId)
+                : reason.messageId().equals(messageId);
     }
 }

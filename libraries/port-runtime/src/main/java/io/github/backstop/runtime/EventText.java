@@ -60,7 +60,8 @@ record EventText(PortMessage message, String line) {
     /** A bean's own words count as an exception's text, so the same rules mask and hide them. */
     static Sentence beanAsked(String port, String messageId, String reason) {
         String asked = "the bean asked for it, on message " + messageId;
-        return Sentence.quoting(asked + ": " + new FailureCause(asked, reason, "").shownFor(port).message(), asked);
+        return Sentence.quoting(asked + ": " + new FailureCause(asked, reason, "").shownFor(port).message(), asked)
+                .about(messageId);
     }
 
     /** "3 failed deliveries in a row (maxSequentialDeliveryFailures=2), the last of message ID:..; cause: ...". */

@@ -11,6 +11,7 @@ import io.github.backstop.port.event.PortMessage;
 import io.github.backstop.port.failure.FailureCause;
 import io.github.backstop.port.message.WatchedQueues;
 import io.github.backstop.port.state.PortState;
+import io.github.backstop.port.state.StoppedBy;
 import io.github.backstop.port.status.Condition;
 import io.github.backstop.port.status.FailingMessages;
 import io.github.backstop.port.status.Fault;
@@ -196,7 +197,7 @@ public final class PortHealth {
         String problem = "Backstop failed before the bean got message " + messageId + ", which stays on its queue: "
                 + cause.exceptionClass() + " at " + cause.stackTop() + ". Report this fault";
         if (delivery.activation.isCurrent()) {
-            delivery.activation.consumerFailed(problem);
+            delivery.activation.gaveUp(StoppedBy.CONSUMER_FAILED, Sentence.of(problem).about(messageId), Fault.NONE);
             ownFault = problem;
         }
     }

@@ -6,7 +6,6 @@ import io.github.backstop.port.event.HistoryEntry;
 import io.github.backstop.port.event.PortEvent;
 import io.github.backstop.port.event.PortEventListener;
 import io.github.backstop.port.event.PortMessage;
-import io.github.backstop.port.failure.FailedDelivery;
 import io.github.backstop.port.journal.JournalRecorder;
 import java.time.Instant;
 import java.util.ArrayDeque;
@@ -33,8 +32,8 @@ public final class PortHistory implements PortEventListener {
 
     @Override
     public void onEvent(PortEvent event) {
-        addQuoting(event.to().since(), event.message(), event.plainText(),
-                event.failure().map(FailedDelivery::messageId).orElse(""), event.to().sentence().quote());
+        addQuoting(event.to().since(), event.message(), event.plainText(), event.messageId(),
+                event.to().sentence().quote());
     }
 
     /** @param line as {@link PortMessage#text} made it for this port */

@@ -4,7 +4,6 @@ package io.github.backstop.runtime;
 import io.github.backstop.common.privacy.Sentence;
 import io.github.backstop.port.event.PortEvent;
 import io.github.backstop.port.event.PortEventListener;
-import io.github.backstop.port.failure.FailedDelivery;
 import io.github.backstop.port.failure.IdSearch;
 import io.github.backstop.port.message.QueuedMessages;
 import io.github.backstop.port.message.WatchedQueues;
@@ -42,10 +41,9 @@ final class StoppingMessage implements PortEventListener {
     public void onEvent(PortEvent event) {
         PortState state = event.to();
         if (AT_A_MESSAGE.contains(state.stoppedBy()) && !(event.from() instanceof PortState.Stopping)) {
-            LeftState.Message earlier = saved.getAndSet(LeftState.Message.NONE);
-            id = event.failure().map(FailedDelivery::messageId).orElse(earlier.id());
+            id = event.messageId();
             reason = state.sentence().plain();
-            removed = earlier.removed();
+            removed = saved.getAndSet(LeftState.Message.NONE).removed();
         }
         // Until the port has stopped, a delivery may still hide the message.
         Optional<String> sought = isAtMessage(state) ? Optional.of(id) : Optional.empty();

@@ -3,6 +3,7 @@ package io.github.backstop.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.backstop.common.privacy.Sentence;
 import io.github.backstop.port.state.PortState.Kind;
 import io.github.backstop.port.state.StoppedBy;
 import io.github.backstop.port.verdict.DeliveryOutcome;
@@ -14,6 +15,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -110,6 +112,35 @@ class StateRetentionTest {
         assertThat(after.state().stoppedBy()).isEqualTo(by);
         assertThat(after.health().status().get("reason")).contains(PortFixture.POISON);
         assertThat(after.state() + " " + after.history() + after.health().status()).doesNotContain(text);
+    }
+
+    @Test
+    void aBeansStopHasItsMessageInAFieldAlsoAfterARestart() {
+        PortFixture before = port("stateRetention", "OPERATOR").open();
+        Delivery delivery = (Delivery) before.port.enter();
+        delivery.started(PortFixture.POISON, 1, false);
+        before.port.stopFor(PortFixture.POISON, "no account for Ana");
+        delivery.completed(DeliveryOutcome.COMMITTED, null);
+        before.work.runAll();
+
+        PortFixture after = port("stateRetention", "OPERATOR").open();
+
+        for (PortFixture life : List.of(before, after)) {
+            assertThat(life.port.history()).filteredOn(entry -> entry.text().contains("the bean asked")).isNotEmpty()
+                    .allMatch(entry -> entry.messageId().equals(PortFixture.POISON));
+        }
+    }
+
+    @Test
+    void anErasureReachesAStopWhoseWordsDoNotNameItsMessage() {
+        PortFixture fixture = port().open();
+        fixture.port.noPlaceForMessage(Sentence.quoting("no queue takes Ana's", "no queue takes it").about("ID:01"));
+        fixture.work.runAll();
+
+        assertThat(fixture.port.erase("ID:0")).isFalse();
+        assertThat(fixture.port.erase("ID:01")).isTrue();
+
+        assertThat(fixture.port.state().reason() + fixture.port.history()).doesNotContain("Ana");
     }
 
     @Test

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.common.privacy;
 
+import java.util.Objects;
 import java.util.regex.Pattern;
 
 /**
@@ -12,11 +13,17 @@ public final class Sentence {
 
     private final String plain;
     private final String outline;
+    private final String messageId;
     // An erasure changes these in place, because a port's timers know their state by its identity.
     private volatile String whole;
     private volatile String quote;
 
     private Sentence(String plain, String whole, String quote, String outline) {
+        this(plain, whole, quote, outline, "");
+    }
+
+    private Sentence(String plain, String whole, String quote, String outline, String messageId) {
+        this.messageId = messageId;
         this.plain = plain;
         this.outline = outline;
         this.whole = whole;
@@ -69,20 +76,33 @@ public final class Sentence {
         return quoting(whole, parts[0]);
     }
 
-    /** Returns whether the text is about this message, and not about one whose id only starts like that. */
+    /**
+     * Returns whether the text is about this message, and not about one whose id only starts like that. It is for what
+     * 0.14.0 and earlier have stored without a field for the id. New code uses {@link #about}.
+     */
     public static boolean names(String text, String messageId) {
         return Pattern.compile("message " + Pattern.quote(messageId) + "(?:[ ,;]|[:.] |\\.?$)").matcher(text).find();
     }
 
-    public Sentence between(String before, String after) {
-        return new Sentence(before + plain + after, before + whole + after, quote, outline);
+    /** Names the message whose erasure is to reach this sentence, however it is worded. */
+    public Sentence about(String id) {
+        return new Sentence(plain, whole, quote, outline, Objects.requireNonNullElse(id, ""));
     }
 
-    /** The result has both quotes in its field, and the first outline. */
+    /** Returns the id that {@link #about} was given, or an empty string. */
+    public String messageId() {
+        return messageId;
+    }
+
+    public Sentence between(String before, String after) {
+        return new Sentence(before + plain + after, before + whole + after, quote, outline, messageId);
+    }
+
+    /** The result has both quotes in its field, and the first outline and message id. */
     public Sentence followedBy(Sentence other) {
         return new Sentence(plain + other.plain, whole + other.whole,
                 quote + (quote.isEmpty() || other.quote.isEmpty() ? "" : "; ") + other.quote,
-                outline.isEmpty() ? other.outline : outline);
+                outline.isEmpty() ? other.outline : outline, messageId.isEmpty() ? other.messageId : messageId);
     }
 
     /** Returns the form for consoles, health checks and the journal. */

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** An erasure finds an event by the id in its text. */
+/** An erasure finds an event that has no field for its message by the id in its text. */
 class SentenceNamesTest {
     private static final String ID = "ID:mq1";
 

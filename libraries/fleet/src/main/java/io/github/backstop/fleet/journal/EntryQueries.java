@@ -147,7 +147,7 @@ final class EntryQueries {
 
     /** Deletes all of a message's entries but the audit, and returns their number. */
     static int erase(Connection connection, String messageId) throws SQLException {
-        // A stop that a bean asked for, or that a restart or a cluster passed on, has the id only in its text.
+        // Up to 0.14.0, a stop that a bean asked for, or a restart or a cluster passed on, had the id only in its text.
         List<Object[]> naming = new ArrayList<>();
         Sql.query(connection, "select id, summary from backstop_entry where kind = 'EVENT' and message_id = '' "
                 + "and position(? in summary) > 0", row -> Map.entry(row.getLong("id"), row.getString("summary")),

@@ -67,6 +67,20 @@ abstract class JournalContract {
                         \tat shop.OrderBean.onMessage(OrderBean.java:3)""", "", "")))));
     }
 
+    /** Up to 0.14.0 such an event had no field for its message. */
+    @Test
+    void erasesABeansStopThatAnEarlierReleaseStored() {
+        for (String id : List.of("ID:1", "ID:10")) {
+            console.ports.event("LP", "BSTP0026W", "stopped: the bean asked for it, on message " + id
+                    + "; start it again from the console or JMX");
+        }
+
+        assertThat(console.deploy().journal.erase("ID:1", "petra")).isOne();
+
+        assertThat(console.journal.history(HistoryQuery.latest(10).kinds(Kind.EVENT))).singleElement()
+                .satisfies(entry -> assertThat(entry.text()).contains("ID:10"));
+    }
+
     @Test
     void erasesOneMessagesEntriesForGoodAndAuditsThat() {
         console.ports.failed(new MessageKey("ID:1", ""), 1, "secret");

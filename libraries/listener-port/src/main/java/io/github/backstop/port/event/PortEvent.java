@@ -20,6 +20,11 @@ import java.util.Optional;
 public record PortEvent(PortIdentity port, PortState from, PortState to, PortMessage message, String text,
                         String plainText, Optional<FailedDelivery> failure) {
 
+    /** Returns the id of the message behind the transition, which need not have failed; empty if there is none. */
+    public String messageId() {
+        return failure.map(FailedDelivery::messageId).orElse(to.sentence().messageId());
+    }
+
     /** The facts of the event for programs: text only, so that they cross class loaders. */
     public Map<String, String> data() {
         Map<String, String> data = new LinkedHashMap<>();

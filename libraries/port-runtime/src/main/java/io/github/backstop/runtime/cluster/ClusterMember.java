@@ -143,7 +143,7 @@ public final class ClusterMember implements PortEventListener, AutoCloseable {
             stoppedWith = settled;
         } else if (TOLD.contains(to.stoppedBy()) && isNew(event)
                 && !RestartRule.restartsAfter(to.stoppedBy(), inForce)) { // the others would stay stopped
-            untold = stop(to.stoppedBy(), to.reason(), event.failure());
+            untold = stop(to.stoppedBy(), to.reason(), event.messageId(), event.failure());
             return true;
         }
         return false;
@@ -166,8 +166,8 @@ public final class ClusterMember implements PortEventListener, AutoCloseable {
         return true;
     }
 
-    private MemberStop stop(StoppedBy by, String reason, Optional<FailedDelivery> failure) {
-        return new MemberStop(0, name, by.name(), reason, failure.map(FailedDelivery::messageId).orElse(""),
+    private MemberStop stop(StoppedBy by, String reason, String messageId, Optional<FailedDelivery> failure) {
+        return new MemberStop(0, name, by.name(), reason, messageId,
                 failure.map(FailedDelivery::deliveryCount).orElse(0), clock.instant()).withoutQuote();
     }
 
@@ -181,7 +181,7 @@ public final class ClusterMember implements PortEventListener, AutoCloseable {
     public void stopEverywhere(String operator) {
         synchronized (this) {
             requireCluster();
-            untold = stop(StoppedBy.OPERATOR, "stopped everywhere, asked by " + operator, Optional.empty());
+            untold = stop(StoppedBy.OPERATOR, "stopped everywhere, asked by " + operator, "", Optional.empty());
         }
         channel.wake();
     }

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
  * @param member        who was stopped first, as operators read it
  * @param by            why, as {@code StoppedBy} names it; another release may have more names than this one
  * @param reason        a sentence
- * @param messageId     of the failed message, or empty
+ * @param messageId     of the message behind it, or empty
  * @param deliveryCount failed deliveries of that message, on whichever members: BackoutCount; 0 if there is none
  */
 public record MemberStop(long generation, String member, String by, String reason, String messageId,
@@ -21,7 +21,7 @@ public record MemberStop(long generation, String member, String by, String reaso
 
     /** For operators of another member. */
     public Sentence sentence() {
-        return why().between(member + " was stopped (" + by + ", " + at + "): ", "");
+        return why().between(member + " was stopped (" + by + ", " + at + "): ", "").about(messageId);
     }
 
     /** An erasure could not reach the retained publication while no member runs. */

@@ -53,7 +53,8 @@ public record LeftState(StoppedBy by, Instant since, String reason, boolean byFl
     /** For a port that is put back as it was at once: whoever stopped it; a port that recovers is a started one. */
     public static LeftState of(PortState state) {
         String reason = state instanceof PortState.Stopped stopped ? stopped.cause() : state.reason();
-        return new LeftState(state.stoppedBy(), state.since(), state.stoppedBy() == null ? "" : reason);
+        return new LeftState(state.stoppedBy(), state.since(), state.stoppedBy() == null ? "" : reason, false,
+                new Message(state.stoppedBy() == null ? "" : state.sentence().messageId(), false));
     }
 
     /** What the state means for later starts; empty if it changes nothing. */

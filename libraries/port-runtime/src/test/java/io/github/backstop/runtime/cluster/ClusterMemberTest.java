@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.github.backstop.common.privacy.Sentence;
 import io.github.backstop.port.state.PortState.Kind;
 import io.github.backstop.port.state.StoppedBy;
+import io.github.backstop.runtime.Delivery;
 import io.github.backstop.runtime.support.FakeTopic;
 import io.github.backstop.runtime.support.PortFixture;
 import java.io.IOException;
@@ -94,6 +95,20 @@ class ClusterMemberTest {
         assertThat(two.lastEvent().text()).startsWith("BSTP0033W port orders: stopped with its cluster");
         assertThat(topic.published()).as("who was stopped with it says nothing").hasSize(1);
         assertThat(topic.published().get(0)).contains("messageId=ID\\:414d5120", "deliveryCount=3", "member=one");
+    }
+
+    @Test
+    void theOthersHaveTheMessageOfABeansStopInAField() {
+        PortFixture one = started("one");
+        PortFixture two = started("two");
+        Delivery delivery = (Delivery) one.port.enter();
+        delivery.started(PortFixture.POISON, 1, false);
+        one.port.stopFor(PortFixture.POISON, "of Ms Adams");
+        delivery.completed(COMMITTED, null);
+        settle();
+
+        assertStoppedAsMember(two);
+        assertThat(two.port.history().get(0).messageId()).isEqualTo(PortFixture.POISON);
     }
 
     private static void failWithAText(PortFixture fixture) {
