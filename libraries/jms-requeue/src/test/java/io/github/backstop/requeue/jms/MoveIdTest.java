@@ -56,4 +56,11 @@ class MoveIdTest {
         assertThat(id(Map.of(Origin.QUEUE, "IN", Origin.REASON, 2362)).orElseThrow().value())
                 .hasToString("900e50bf-ea09-3af5-8627-acce0580a8c8");
     }
+
+    /** Messages keep this property on their queues, so each later release must know its name. */
+    @Test
+    void aCopyThatRelease0150HasSentIsKnownAsOne() throws JMSException {
+        assertThat(Origin.isCopy(message(Map.of("backstop_copyOf", "ID:1")))).isTrue();
+        assertThat(Origin.isCopy(message(Map.of()))).isFalse();
+    }
 }
