@@ -55,7 +55,6 @@ final class Pause {
     long retryMillis; // when the next attempt is due that is not only for that
     long retryDueMillis; // the same, without the time for which it has let waiting messages go first
     boolean isRetryRequested; // by an operator
-    boolean hasEarlyMove;
     private int attemptCutShort = Integer.MIN_VALUE;
 
     Pause(Instant since, FailedDelivery first, Suspect suspect, long slowestMillis) {

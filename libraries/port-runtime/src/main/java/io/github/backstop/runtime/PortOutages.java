@@ -269,10 +269,6 @@ public final class PortOutages {
         if (atMessage && problem.isEmpty()) {
             wait = pause.retryDelay(settings, record);
             clock.run(pause);
-            if (!pause.hasEarlyMove && ImpliedOrder.movesForExpiry(record.mode())) {
-                pause.hasEarlyMove = true;
-                new EarlyMove(guarded, this, pause, scheduler, work).begin();
-            }
         } else {
             Duration doubled = settings.outagePause().multipliedBy(1L << Math.min(waits++, 20));
             wait = doubled.compareTo(settings.outagePauseLimit()) < 0 ? doubled : settings.outagePauseLimit();

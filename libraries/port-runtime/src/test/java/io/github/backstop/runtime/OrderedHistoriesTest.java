@@ -47,7 +47,7 @@ class OrderedHistoriesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"false, 300", "true, 1000"})
+    @CsvSource("false, 300")
     void noGoodMessageExpiresBehindPoison(boolean wrapped, int shortestMillis) {
         Kind kind = new Kind(wrapped, Optional.of(Duration.ofMillis(shortestMillis)));
 

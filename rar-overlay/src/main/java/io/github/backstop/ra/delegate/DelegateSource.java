@@ -290,18 +290,10 @@ public final class DelegateSource {
     }
 
     boolean isOnTopic() {
-        return given(AdapterProperties.DESTINATION_TYPE).endsWith("Topic");
-    }
-
-    /** Returns the bean's selector, or null. */
-    String selector() {
-        String selector = given(AdapterProperties.MESSAGE_SELECTOR);
-        return selector.isBlank() ? null : selector;
-    }
-
-    private String given(PropertyDefinition<?> property) {
-        return built != null ? new BeanProperties(built.spec(), SOURCE).get(property.name())
-                : settings.activationProperties().getOrDefault(property.name(), config.given(property).orElse(""));
+        String type = AdapterProperties.DESTINATION_TYPE.name();
+        return (built != null ? new BeanProperties(built.spec(), SOURCE).get(type)
+                : settings.activationProperties().getOrDefault(type, config.given(AdapterProperties.DESTINATION_TYPE)
+                        .orElse(""))).endsWith("Topic");
     }
 
     /** The adapter, started. */

@@ -2,7 +2,6 @@
 package io.github.backstop.providers;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.github.backstop.ejb.BackoutInterceptor;
 import io.github.backstop.ejb.BackoutPolicy;
@@ -27,7 +26,6 @@ import java.io.IOException;
 import java.io.InvalidObjectException;
 import java.io.ObjectInputStream;
 import java.io.Serializable;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -199,42 +197,6 @@ abstract class CorpusContract extends Site<Broker> {
 
         awaitDepth(BACKOUT, 2);
         assertThat(bean.bodies()).containsExactlyInAnyOrder("about rejected", "about poison");
-    }
-
-    private static Sample request(String label, int minutes) {
-        return Sample.jms(label, "", (session, producer) -> {
-            producer.setTimeToLive(Duration.ofMinutes(minutes).toMillis());
-            return session.createTextMessage(label);
-        });
-    }
-
-    @Test
-    void withRetryForAFailingMessageIsMovedBeforeARequestOfItsBeanExpiresBehindIt() throws Exception {
-        List<String> processed = new CopyOnWriteArrayList<>();
-        send(ORDERS, List.of(Sample.text("poison"), Sample.text("lasting"), request("another's", 5),
-                request("request", 20)));
-        ListenerPortMXBean port = deploy(ORDERS, TestBean.forgetful(ORDERS, (message, transaction) -> {
-            if (message.getStringProperty(Sample.LABEL).equals("poison")) {
-                throw new ArithmeticException("no price");
-            }
-            processed.add(message.getStringProperty(Sample.LABEL));
-        }), spec -> {
-            spec.setBackoutThreshold("-1");
-            spec.setRetryFor("86400");
-            spec.setRedeliveryDelay("3600000");
-            spec.setMessageSelector(Sample.LABEL + " <> 'another''s'");
-        });
-        await().until(() -> !port.getNextAttempt().isEmpty());
-        time.holdLimits(true); // the consumer may still be closing
-
-        time.skip(Duration.ofMinutes(4));
-        await().during(Duration.ofSeconds(1)).until(() -> port.getRolledBack() == 1);
-        time.skip(Duration.ofMinutes(7));
-
-        await().untilAsserted(() -> assertThat(processed).containsExactly("lasting", "request"));
-        awaitDepth(BACKOUT, 1);
-        assertThat(port.getRolledBack()).isEqualTo(3);
-        assertThat(port.getLastMove()).contains("other messages would expire behind it", "no price");
     }
 
     /** Its class is missing on the server, or the client does not trust it. */

@@ -11,7 +11,6 @@ import io.github.backstop.port.management.ListenerPortMXBean;
 import io.github.backstop.port.management.ScannedMessage;
 import io.github.backstop.ra.BackstopActivationSpec;
 import io.github.backstop.ra.BackstopResourceAdapter;
-import io.github.backstop.ra.TestTime;
 import io.github.backstop.ra.server.Ports;
 import io.github.backstop.ra.server.TestBean;
 import io.github.backstop.ra.server.TestNaming;
@@ -36,9 +35,8 @@ abstract class Site<B extends Broker> {
 
     B broker;
     final TestNaming naming = TestNaming.open();
-    final TestTime time = new TestTime();
     private final TestServer server = new TestServer();
-    private final BackstopResourceAdapter adapter = time.newAdapter();
+    private final BackstopResourceAdapter adapter = new BackstopResourceAdapter();
 
     abstract B startBroker(Path directory) throws Exception;
 

@@ -50,18 +50,6 @@ public interface QueuedMessages {
         throw new MessageRefusedException("this port's queues cannot be scanned through JMS");
     }
 
-    /** @param epochMillis as JMSExpiration, so 0 for never */
-    record Expiration(String messageId, long epochMillis) { }
-
-    /**
-     * Returns when the first messages expire that wait for the port's bean. For ports behind a wrapped adapter.
-     *
-     * @throws MessageRefusedException if they cannot be browsed
-     */
-    default List<Expiration> expirations(int most) {
-        throw new MessageRefusedException("this port's messages cannot be browsed through JMS");
-    }
-
     /**
      * One message, which stays where it is.
      *

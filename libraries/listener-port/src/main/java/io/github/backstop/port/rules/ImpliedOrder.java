@@ -18,20 +18,13 @@ public record ImpliedOrder(String cost, String remedy) {
                         : "all " + sessions + " sessions wait at a failed message, although they keep no order");
         return Optional.of(new ImpliedOrder(why + ", so each poison message holds up all others for at least "
                 + mode.retryFor().toSeconds() + " s (retryFor), and these waits add up. Only broken XML or JSON and "
-                + "poisonExceptions are moved sooner"
-                + (movesForExpiry(mode) ? ", and a message behind which others would expire" : ""),
+                + "poisonExceptions are moved sooner",
                 shorterWait(passes) + (passes ? ", or keepOrder=true if the order matters" : "")));
     }
 
     /** Returns whether messages may pass a failed one rather than expire behind it. */
     public static boolean yieldsToExpiry(PortMode mode) {
         return mode.isOrderImplied() && mode.triesOtherMessages();
-    }
-
-    /** Returns whether a failed message is moved early rather than let others expire, as none can pass it. */
-    public static boolean movesForExpiry(PortMode mode) {
-        boolean discards = mode.settings().discardMessage() && mode.settings().backoutRequeueQueue().isBlank();
-        return mode.isOrderImplied() && !mode.triesOtherMessages() && !discards;
     }
 
     /** Names a setting that such a port accepts, with which the others wait less. */

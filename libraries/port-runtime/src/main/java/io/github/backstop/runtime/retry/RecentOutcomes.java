@@ -108,14 +108,9 @@ public final class RecentOutcomes {
         }
     }
 
-    /** A message is moved, as it has exceeded {@code retryFor}, has a broken body, or others would expire behind it. */
+    /** A message is moved, as it has exceeded {@code retryFor} or has a broken body. */
     public void overdue() {
         moved++;
-    }
-
-    /** See {@link PoisonPolicy#mayMoveUntested}. */
-    public boolean mayMoveUntested() {
-        return PoisonPolicy.mayMoveUntested(moved);
     }
 
     /** The message has been processed after all. */

@@ -2,9 +2,7 @@
 package io.github.backstop.runtime.retry;
 
 import java.time.Duration;
-import java.util.Map;
 import java.util.NavigableMap;
-import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 
@@ -33,11 +31,5 @@ public final class ShortLifetimes {
     /** Returns when a message last came that would not survive this time. */
     public synchronized OptionalLong lastShorterThan(Duration time) {
         return lastMillis.headMap(time.toMillis()).values().stream().mapToLong(Long::longValue).max();
-    }
-
-    /** Returns the shortest lifetime that has come since that time, in milliseconds. */
-    public synchronized Optional<Long> shortestSince(long sinceMillis) {
-        return lastMillis.entrySet().stream().filter(came -> came.getValue() >= sinceMillis).map(Map.Entry::getKey)
-                .findFirst();
     }
 }

@@ -197,15 +197,6 @@ public final class QueueModel implements PutBackWorker.Connection, PutBackWorker
     }
 
     @Override
-    public List<Expiration> expirations(int most) {
-        if (!browseRefusal.isEmpty()) {
-            throw new MessageRefusedException(browseRefusal);
-        }
-        return available().limit(most).map(message -> new Expiration(message.id,
-                message.expires == null ? 0 : message.expires.toEpochMilli())).toList();
-    }
-
-    @Override
     public Optional<MessageContent> read(MessagePlace place, String name, int longestBody) {
         return NONE.read(place, name, longestBody);
     }
