@@ -15,13 +15,16 @@ import jakarta.jms.JMSException;
 import jakarta.jms.Message;
 import java.nio.file.Path;
 import java.util.Map;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
-@QueueManagerTest(mqsc = {"DEFINE QLOCAL(ORDERS) BOQNAME(BACKOUT)", "DEFINE QLOCAL(BACKOUT)"})
+@QueueManagerTest(mqsc = {"DEFINE QLOCAL(ORDERS) BOTHRESH(3) BOQNAME(BACKOUT)", "DEFINE QLOCAL(BACKOUT)"})
 class BillingBeanTest {
-    @Test
-    void anEmptyOrderIsRejected(QueueManagerAddress mq, @TempDir Path state) throws JMSException {
+    @ParameterizedTest
+    @CsvSource({"poison, 3, no such customer", "' ', 1, the order is empty"})
+    void aBadOrderIsBackedOut(String order, int deliveries, String cause, QueueManagerAddress mq, @TempDir Path state)
+            throws JMSException {
         MQConnectionFactory factory = new MQConnectionFactory();
         factory.setTransportType(WMQConstants.WMQ_CM_CLIENT);
         factory.setConnectionNameList(mq.host() + '(' + mq.port() + ')');
@@ -29,14 +32,16 @@ class BillingBeanTest {
 
         try (PortHost host = new PortHost(task -> new Thread(task).start(), Map.of("stateDirectory", state.toString()));
                 JMSContext context = factory.createContext()) {
-            HostedPort port = host.create(factory, Map.of("listenerPort", "LP.ORDERS", "destination", "ORDERS"),
+            HostedPort port = host.create(factory,
+                    Map.of("listenerPort", "LP.ORDERS", "destination", "ORDERS", "maximumRetries", "4"),
                     (message, session) -> bean.onMessage(message));
             port.start();
-            context.createProducer().send(context.createQueue("ORDERS"), " ");
+            context.createProducer().send(context.createQueue("ORDERS"), order);
 
-            Message rejected = context.createConsumer(context.createQueue("BACKOUT")).receive(60_000);
-            assertEquals(" ", rejected.getBody(String.class));
-            assertTrue(port.management().getLastFailure().contains("the order is empty"));
+            Message moved = context.createConsumer(context.createQueue("BACKOUT")).receive(60_000);
+            assertEquals(order, moved.getBody(String.class));
+            assertEquals(deliveries, port.management().getDelivered());
+            assertTrue(port.management().getLastFailure().contains(cause));
         }
     }
 }

@@ -36,7 +36,7 @@ class ReadmeExampleTest {
                 "examples/billing/ejb/src/test/java/com/example/billing/BillingBeanTest.java"));
 
         assertThat(root().resolve("docs/reference/testing.md")).content()
-                .contains("```java\n" + source.substring(source.indexOf("\n@QueueManagerTest") + 1) + "```");
+                .contains("```java\n" + source.substring(source.indexOf("\nimport ") + 1) + "```");
     }
 
     /** Of the sources; the classes are in libraries/queue-manager-junit5/target/test-classes. */
