@@ -13,7 +13,9 @@ import com.ibm.mq.jmqi.handles.Phconn;
 import com.ibm.mq.jmqi.handles.Phobj;
 import com.ibm.mq.jmqi.handles.Pint;
 import com.ibm.mq.jmqi.system.JmqiCodepage;
+import com.ibm.mq.jmqi.system.JmqiSP;
 import com.ibm.mq.jmqi.system.JmqiTls;
+import com.ibm.mq.jmqi.system.LpiSD;
 import io.github.backstop.platform.IbmCalls;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -33,6 +35,10 @@ public final class SubscriptionInquiry {
     private static final int BUFFER = 3 * CMQC.MQ_SELECTOR_LENGTH;
     private static final int[] ATTRIBUTES = {CMQC.MQIA_CURRENT_Q_DEPTH, CMQC.MQIA_BACKOUT_THRESHOLD, CMQC.MQCA_Q_NAME,
         CMQC.MQCA_BACKOUT_REQ_Q_NAME};
+    /** As IBM's JMS client opens a shared subscription and its queue. */
+    private static final int JOIN = LpiSD.lpiSDO_JOIN_SHARED | LpiSD.lpiSDO_FIXED_JOIN;
+    private static final int OPEN = CMQC.MQOO_INPUT_AS_Q_DEF | CMQC.MQOO_BROWSE | CMQC.MQOO_INQUIRE
+            | CMQC.MQOO_FAIL_IF_QUIESCING;
     /** The characters that IBM's client escapes in the parts of a subscription's name. */
     private static final Pattern ESCAPED = Pattern.compile("[\":;\\\\]|[^ -~]");
 
@@ -82,10 +88,10 @@ public final class SubscriptionInquiry {
 
     /**
      * Asks about a durable JMS subscription, and returns empty if there is none. The call only resumes, so it cannot
-     * create or alter one. Nobody else can open the subscription until it returns.
+     * create or alter one. Unless the subscription is shared, nobody else can open it until the call returns.
      *
      * @param clientId empty for a shared subscription without one
-     * @throws MQException 2429 while a consumer has it open, or 2035 without RESUME on its topic
+     * @throws MQException 2429 while a consumer has it to itself, or 2035 without SUB or RESUME on its topic
      */
     public static Optional<Answer> ofDurable(MQQueueManager manager, String clientId, String name) throws MQException {
         String queueManager = manager.getAttributeString(CMQC.MQCA_Q_MGR_NAME, CMQC.MQ_Q_MGR_NAME_LENGTH).strip();
@@ -133,6 +139,9 @@ public final class SubscriptionInquiry {
         Phobj queue = environment.newPhobj();
         Phobj subscription = environment.newPhobj();
         calls.MQSUB(connection, descriptor, queue, subscription, completion, reason);
+        if (reason.x == CMQC.MQRC_INVALID_SUBSCRIPTION) {
+            join(descriptor, queue, subscription);
+        }
         requireSuccess();
         int[] numbers = new int[2];
         byte[] names = new byte[2 * CMQC.MQ_Q_NAME_LENGTH];
@@ -147,6 +156,14 @@ public final class SubscriptionInquiry {
         }
         requireSuccess();
         return new Answer(terms(descriptor), name(names, 0), numbers[0], numbers[1], name(names, 1));
+    }
+
+    /** IBM lets only JMS resume a shared subscription, so this repeats the resume through the call that JMS uses. */
+    private void join(Descriptor descriptor, Phobj queue, Phobj subscription) {
+        LpiSD shared = new LpiSD(environment);
+        shared.setOptions(JOIN);
+        shared.setDestOpenOptions(OPEN);
+        ((JmqiSP) calls).spiSubscribe(connection, shared, descriptor, queue, subscription, completion, reason);
     }
 
     private void requireSuccess() throws MQException {

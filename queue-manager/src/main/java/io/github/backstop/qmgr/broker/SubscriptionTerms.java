@@ -92,7 +92,7 @@ final class SubscriptionTerms {
                 command.value(Parameter.SUBSCRIPTION_USER_DATA), request.sender().correlationId(),
                 SubscribeRequest.PRIORITY_AS_PUBLISHED, NO_TOKEN, "", command.value(Parameter.FILTER), -1, 0, 0,
                 command.form() == CommandForm.MQRFH2 ? SubscribeRequest.RFH2 : SubscribeRequest.COMPATIBLE,
-                new byte[0], 1, "");
+                new byte[0], 1, "", false);
     }
 
     /**

@@ -24,11 +24,12 @@ package io.github.backstop.qmgr.call;
  *                          all else is left as it is; empty = {@link #name} says which subscription
  * @param level             SubLevel, 0 to 9; 1 is usual
  * @param alternateUser     AlternateUserId, counts with {@link #ALTERNATE_USER_AUTHORITY}
+ * @param byMqsub           whether it is the public call, and not the one that IBM's JMS classes use
  */
 public record SubscribeRequest(int options, boolean shared, String objectName, String objectString, String name,
         String userData, byte[] correlationId, int priority, byte[] accountingToken, String applIdentityData,
         String selectionString, int expiry, int destination, int openOptions, int propertyStyle,
-        byte[] joins, int level, String alternateUser) {
+        byte[] joins, int level, String alternateUser, boolean byMqsub) {
 
     public static final int ALTER = 0x0001;
     public static final int CREATE = 0x0002;

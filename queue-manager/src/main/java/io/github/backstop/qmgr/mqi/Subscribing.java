@@ -67,15 +67,17 @@ final class Subscribing {
         return request.alternateUser().strip();
     }
 
-    /** To resume a subscription another authority is needed than to make or alter one. */
+    /** IBM documents SUB as "create, alter or resume", and RESUME for the last alone. */
     private void checkAuthority(SubscribeRequest request, String subscriber) {
         Access access = queueManager.access(subscriber);
         Subscription present = request.name().isEmpty() ? null : broker.find(request.name());
         if (access.unlimited() || present == null && !request.has(SubscribeRequest.CREATE)) {
             return;
         }
-        boolean resumes = present != null && !request.has(SubscribeRequest.ALTER);
-        require(access, resumes ? Authority.RESUME : Authority.SUB, present != null ? present.topicString()
+        boolean needsResume = present != null && !request.has(SubscribeRequest.ALTER)
+                && broker.topics().objects(present.topicString()).stream()
+                        .noneMatch(object -> access.allows(Authority.SUB, Access.TOPIC, object));
+        require(access, needsResume ? Authority.RESUME : Authority.SUB, present != null ? present.topicString()
                 : broker.topics().resolve(request.objectName(), request.objectString()));
         if (!request.has(SubscribeRequest.MANAGED) && handles.has(request.destination())) {
             LocalQueue queue = handles.queue(request.destination(), ReasonCode.HOBJ_ERROR).queue();

@@ -35,7 +35,7 @@ public record SpiSubscribe(int subscription, Lsd destination, SubscriptionDescri
     /** @param queue handle of the queue for publications, when the subscription is not managed */
     public SubscribeRequest request(int queue) {
         return descriptor.request(destination.shared(), queue, destination.openOptions(),
-                destination.propertyStyle(), destination.joins());
+                destination.propertyStyle(), destination.joins(), false);
     }
 
     public SpiSubscribe answer(SubscribeResult result) {

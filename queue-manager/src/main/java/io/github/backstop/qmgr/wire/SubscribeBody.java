@@ -31,7 +31,7 @@ public record SubscribeBody(int subscription, int unknown, SubscriptionDescripto
 
     /** @param queue handle of the queue for publications, when the subscription is not managed */
     public SubscribeRequest request(int queue) {
-        return descriptor.request(false, queue, OPEN_OPTIONS, SubscribeRequest.PROPERTIES, new byte[0]);
+        return descriptor.request(false, queue, OPEN_OPTIONS, SubscribeRequest.PROPERTIES, new byte[0], true);
     }
 
     public SubscribeBody answer(SubscribeResult result) {

@@ -73,10 +73,11 @@ public record SubscriptionDescriptor(int version, int options, String objectName
         out.bytes(strings);
     }
 
-    SubscribeRequest request(boolean shared, int queue, int openOptions, int propertyStyle, byte[] joins) {
+    SubscribeRequest request(boolean shared, int queue, int openOptions, int propertyStyle, byte[] joins,
+            boolean byMqsub) {
         return new SubscribeRequest(options, shared, objectName, objectString, name, userData, correlationId, priority,
                 accountingToken, applIdentityData, selectionString, expiry, queue, openOptions, propertyStyle, joins,
-                level, StructureInput.of(alternate).text(12));
+                level, StructureInput.of(alternate).text(12), byMqsub);
     }
 
     /** MQSO_RESUME also returns the subscription's selector and wildcard option (IBM: "Field details for MQSD"). */

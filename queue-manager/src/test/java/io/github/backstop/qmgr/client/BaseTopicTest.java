@@ -106,6 +106,18 @@ class BaseTopicTest {
     }
 
     @Test
+    void aSharedSubscriptionOfJmsIsNot() throws Exception {
+        try (JmsClient client = MQ.connect()) {
+            Session session = client.session(Session.AUTO_ACKNOWLEDGE);
+            session.createSharedDurableConsumer(session.createTopic(root), root).close();
+
+            assertThatThrownBy(() -> base.accessTopic("", null, CMQC.MQSO_RESUME | CMQC.MQSO_MANAGED, null,
+                    "JMS:" + MQ.queueManager().name() + "::" + root)).hasMessageContaining("2523");
+            session.unsubscribe(root);
+        }
+    }
+
+    @Test
     void aSubscriptionThatIsKeptOnPurposeGoesOnCollecting() throws Exception {
         int durable = CMQC.MQSO_DURABLE | CMQC.MQSO_MANAGED;
         MQTopic subscriber = base.accessTopic(root, null, CREATE | durable, null, root);

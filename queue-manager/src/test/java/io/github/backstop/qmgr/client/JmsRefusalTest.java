@@ -181,10 +181,9 @@ class JmsRefusalTest {
         assertThat(outcome(subscribe)).isEqualTo("JMSWMQ0026 2035");
         grant("PROFILE(SPORT) OBJTYPE(TOPIC)", "SUB,RESUME");
         assertThat(outcome(subscribe)).isEqualTo("ok");
-        revoke("PROFILE(SPORT) OBJTYPE(TOPIC)", "RESUME");
-        assertThat(unsubscribing()).as("without RESUME").isEqualTo("JMSWMQ0025 2035");
+        revoke("PROFILE(SPORT) OBJTYPE(TOPIC)", "SUB,RESUME");
+        assertThat(unsubscribing()).as("without either").isEqualTo("JMSWMQ0025 2035");
         grant("PROFILE(SPORT) OBJTYPE(TOPIC)", "RESUME");
-        revoke("PROFILE(SPORT) OBJTYPE(TOPIC)", "SUB");
         assertThat(unsubscribing()).as("without SUB").isEqualTo("JMSWMQ0025 2035");
         grant("PROFILE(SPORT) OBJTYPE(TOPIC)", "SUB");
         assertThat(unsubscribing()).isEqualTo("ok");

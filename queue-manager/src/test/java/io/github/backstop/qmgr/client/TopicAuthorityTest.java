@@ -99,9 +99,11 @@ class TopicAuthorityTest {
     }
 
     @Test
-    void toResumeNeedsResume() {
+    void toResumeNeedsSubOrResume() {
         grant("SPORT", "SUB");
         assertThat(subscribe("sport", "MINE", CMQC.MQSO_CREATE | CMQC.MQSO_DURABLE)).isZero();
+        assertThat(subscribe("sport", "MINE", CMQC.MQSO_RESUME | CMQC.MQSO_DURABLE)).isZero();
+        secured.mqsc("SET AUTHREC PROFILE(SPORT) OBJTYPE(TOPIC) PRINCIPAL('app') AUTHRMV(SUB)");
 
         assertThat(subscribe("sport", "MINE", CMQC.MQSO_RESUME | CMQC.MQSO_DURABLE)).isEqualTo(2035);
         grant("SPORT", "RESUME");

@@ -102,7 +102,7 @@ class ConnectionMemoryTest {
 
     private static SubscribeRequest subscription(String topic, String selector, String data) {
         return new SubscribeRequest(SubscribeRequest.CREATE | SubscribeRequest.MANAGED, false, "", topic, "", data,
-                new byte[24], -3, new byte[32], "", selector, -1, 0, 0x2029, 3, new byte[0], 1, "");
+                new byte[24], -3, new byte[32], "", selector, -1, 0, 0x2029, 3, new byte[0], 1, "", false);
     }
 
     /** Each takes two handles: its own, and that of its queue. */

@@ -16,6 +16,7 @@ import jakarta.jms.Session;
 final class InquiryScenario {
     /** The client id and the subscription's name, with characters that IBM's client escapes. They never change. */
     private static final String NAME = "backstop-acceptance: Zürich";
+    private static final String SHARED_NAME = NAME + ", shared";
     private static final String SELECTOR = "backstop_city IS NULL OR backstop_city <> 'Zürich'";
 
     private InquiryScenario() { }
@@ -37,8 +38,26 @@ final class InquiryScenario {
             } finally {
                 session.unsubscribe(NAME);
             }
+            askAboutASharedOne(scratch, session, topic);
         }
         return "a resume returns the topic, the selector, the wildcard format and the depth, and changes nothing";
+    }
+
+    /** IBM documents no way to resume such a subscription, so only a real queue manager can confirm the port's. */
+    private static void askAboutASharedOne(Scratch scratch, Session session, MQTopic topic)
+            throws JMSException, MQException, ProbeFailure {
+        session.createSharedDurableConsumer(topic, SHARED_NAME, SELECTOR).close();
+        try {
+            SubscriptionTerms terms = TopicProbes.requireThreshold(scratch, NAME, SHARED_NAME).terms();
+            ProbeFailure.unless(terms.equals(expected(topic)), "the answer for a shared subscription was " + terms
+                    + ", instead of " + expected(topic));
+        } finally {
+            session.unsubscribe(SHARED_NAME);
+        }
+    }
+
+    private static SubscriptionTerms expected(MQTopic topic) {
+        return new SubscriptionTerms(topic.getBaseTopicName(), SELECTOR, SubscriptionTerms.CHARACTERS);
     }
 
     private static void askWhileAPublicationWaits(Scratch scratch, Session session, MQTopic topic)
@@ -46,8 +65,7 @@ final class InquiryScenario {
         TopicProbes.requireThreshold(scratch, NAME, NAME);
         TopicProbes.publish(scratch, session, ScratchMessages.GOOD);
         Answer answer = TopicProbes.requireThreshold(scratch, NAME, NAME);
-        SubscriptionTerms expected =
-                new SubscriptionTerms(topic.getBaseTopicName(), SELECTOR, SubscriptionTerms.CHARACTERS);
+        SubscriptionTerms expected = expected(topic);
         ProbeFailure.unless(answer.terms().equals(expected) && answer.depth() == 1, "the answer was " + answer.terms()
                 + " with depth " + answer.depth() + ", instead of " + expected + " with depth 1");
         try (MessageConsumer subscriber = session.createDurableConsumer(topic, NAME, SELECTOR, false)) {
