@@ -5,6 +5,7 @@ import java.security.cert.X509Certificate;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.naming.InvalidNameException;
@@ -32,8 +33,17 @@ public final class PublicAuthorities {
             SECOM Trust Systems CO.,LTD.|SECOM Trust.net|Sectigo Limited|SecureTrust Corporation|SSL Corporation
             Starfield Technologies, Inc.|SwissSign AG|TAIWAN-CA|thawte, Inc.|The Go Daddy Group, Inc.
             The USERTRUST Network|TrustAsia Technologies, Inc.|Trustwave Holdings, Inc.|UniTrust
-            Unizeto Technologies S.A.|VeriSign, Inc.|WISeKey|ZeroSSL""".split("[|\n]"))
-            .map(PublicAuthorities::letters).collect(Collectors.toUnmodifiableSet());
+            Unizeto Technologies S.A.|VeriSign, Inc.|WISeKey|ZeroSSL|AC Camerfirma S.A.|AC Camerfirma SA CIF A82743287
+            Agence Nationale de Certification Electronique|BEIJING CERTIFICATE AUTHORITY|Certinomis|Certplus
+            Cybertrust Japan Co., Ltd.|e-commerce monitoring GmbH|E-Tugra EBG A.S.|Firmaprofesional SA|LuxTrust S.A.
+            GUANG DONG CERTIFICATE AUTHORITY CO.,LTD.|Japan Certification Services, Inc.|Network Solutions L.L.C.
+            OISTE Foundation|OpenTrust|TrustCor Systems S. de R.L.|Unizeto Sp. z o.o.|XRamp Security Services Inc"""
+            .split("[|\n]")).map(PublicAuthorities::letters).collect(Collectors.toUnmodifiableSet());
+    /** How the public roots of those firms begin their own names. */
+    private static final Pattern ROOTS = Pattern.compile(String.join("|", "Atos TrustedRoot",
+            "Autoridad de Certificacion Firmaprofesional", "CommScope Public Trust", "E-Tugra Certification",
+            "(ePKI|HiPKI|Hongkong Post|NAVER Global|Telia|TeliaSonera) Root", "Microsoft (ECC|RSA) Root Certificate",
+            "SZAFIR ROOT", "T-TeleSec GlobalRoot", "TUBITAK Kamu SM SSL"));
 
     private PublicAuthorities() { }
 
@@ -43,8 +53,8 @@ public final class PublicAuthorities {
      * @param store the clause's subject, such as "the SSL bundle mq"
      */
     public static Optional<String> riskOf(String store, TrustManager... managers) {
-        return issuers(managers).flatMap(PublicAuthorities::organisations)
-                .filter(name -> ORGANISATIONS.contains(letters(name))).sorted().findFirst()
+        return issuers(managers).flatMap(PublicAuthorities::nameParts).filter(PublicAuthorities::isPublic)
+                .map(part -> String.valueOf(part.getValue())).sorted().findFirst()
                 .map(name -> store + " trusts a public authority (" + name + ")");
     }
 
@@ -53,11 +63,15 @@ public final class PublicAuthorities {
                 .flatMap(manager -> Stream.of(((X509TrustManager) manager).getAcceptedIssuers()));
     }
 
+    private static boolean isPublic(Rdn part) {
+        String name = String.valueOf(part.getValue());
+        return part.getType().equals("O") ? ORGANISATIONS.contains(letters(name)) : ROOTS.matcher(name).lookingAt();
+    }
+
     @SuppressWarnings("BanJNDI") // LdapName only parses a name
-    private static Stream<String> organisations(X509Certificate certificate) {
+    private static Stream<Rdn> nameParts(X509Certificate certificate) {
         try {
-            return new LdapName(certificate.getSubjectX500Principal().getName()).getRdns().stream()
-                    .filter(part -> part.getType().equals("O")).map(Rdn::getValue).map(String::valueOf);
+            return new LdapName(certificate.getSubjectX500Principal().getName()).getRdns().stream();
         } catch (InvalidNameException e) {
             throw new IllegalStateException("a principal's name is in the format of RFC 2253", e);
         }
