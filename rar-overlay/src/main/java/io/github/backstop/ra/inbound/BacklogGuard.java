@@ -41,8 +41,7 @@ public record BacklogGuard(String port, WantedSubscription wanted, LastSubscript
             }
         } catch (MQException e) {
             MqFailure failure = MqFailure.of(e);
-            // The consumer that has an unshared subscription could leave it just before this one subscribes.
-            if ((failure.isPassing() && !failure.isChannelFull()) || (isInUse(e) && !wanted.shared())) {
+            if ((failure.isChannelFull() ? !last.exists(queueManagerId) : failure.isPassing()) || mustWaitFor(e)) {
                 throw e;
             }
             AdapterMessage.PROVIDER_ERROR.debug(port, failure.text());
@@ -51,6 +50,28 @@ public record BacklogGuard(String port, WantedSubscription wanted, LastSubscript
         if (changed.isPresent() && !changed.get().queue().isEmpty()) {
             requireEmpty(connections, queueManagerId, changed.get());
         }
+    }
+
+    /**
+     * For a subscriber that is no port, and so has no file. Without an answer it may subscribe.
+     *
+     * @throws InvalidPropertyException if subscribing would delete publications that wait
+     * @throws MQException              while another consumer has the subscription to itself
+     */
+    public void requireNoKnownLoss(MqConnections connections) throws MQException {
+        try {
+            isConfirmed(connections);
+        } catch (MQException e) {
+            if (mustWaitFor(e)) {
+                throw e;
+            }
+            AdapterMessage.PROVIDER_ERROR.debug(port, MqFailure.of(e).text());
+        }
+    }
+
+    /** The consumer that has an unshared subscription could leave it just before this one subscribes. */
+    private boolean mustWaitFor(MQException failure) {
+        return isInUse(failure) && !wanted.shared();
     }
 
     /**

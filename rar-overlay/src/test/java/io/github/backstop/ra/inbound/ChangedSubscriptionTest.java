@@ -20,6 +20,8 @@ import io.github.backstop.ra.mq.MqConnections;
 import io.github.backstop.ra.server.AdapterLog;
 import io.github.backstop.ra.server.Ports;
 import io.github.backstop.ra.server.TestBean;
+import jakarta.jms.Connection;
+import jakarta.jms.Session;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -144,16 +146,47 @@ class ChangedSubscriptionTest {
     @Test
     @Tag("adapter")
     void aSharedSubscriptionInUseIsAskedAboutAgainBeforeItIsOpened() throws Exception {
-        Map<String, String> shared = Map.of("clientId", "");
+        Map<String, String> shared = Map.of("clientId", "", "nonASFTimeout", "200");
         subscribeAndLeave(shared);
-        MQQueueManager holder = hold("JMS:QM1::sport");
+        site.queueManager().faults().fail(Verb.MQSUB, "", CMQC.MQRC_SUBSCRIPTION_IN_USE);
         site.queueManager().recorder().start();
-        activate(shared, Map.of());
-        Ports.awaitState("port", "RECOVERING");
-        holder.disconnect();
+
+        assertThat(deploy(shared, Map.of()).getState()).isEqualTo("STARTED");
 
         assertThat(site.calls(Verb.MQSUB)).map(call -> (call.options() & CMQC.MQSO_ALTER) != 0)
                 .startsWith(false, false, false, true);
+    }
+
+    /** In a rolling deployment, the new server would delete the backlog as soon as the old one has left. */
+    @Test
+    void aSharedSubscriptionAnswersWhileAnotherServerHasItOpen(@TempDir Path otherState) throws Exception {
+        Map<String, String> shared = Map.of("clientId", "");
+        subscribeAndLeave(shared, FIVE);
+        site.adapter().setStateDirectory(otherState.toString());
+        try (Connection other = new MqConnections(ConnectionSettings.of(site.adapter(), null)).connection()) {
+            Session session = other.createSession();
+            session.createSharedDurableConsumer(session.createTopic("news/sport"), "sport");
+
+            assertThat(deploy(shared, NEW_SELECTOR).getReason()).contains("delete 5 messages");
+        }
+        assertAllFiveArrive(shared);
+    }
+
+    @Test
+    @Tag("adapter")
+    void aServerWithoutTheFileWaitsWhileTheChannelHasNoRoomForTheQuestion(@TempDir Path otherState) throws Exception {
+        subscribeAndLeave(Map.of(), FIVE);
+        site.adapter().setStateDirectory(otherState.toString());
+        site.queueManager().faults().fail(Verb.MQSUB, "", CMQC.MQRC_CHANNEL_NOT_AVAILABLE);
+        site.queueManager().recorder().start();
+
+        ListenerPortMXBean port = activate(NEW_SELECTOR, Map.of("nonASFTimeout", "200", "recoveryRetries", "600"));
+        Ports.awaitState("port", "RECOVERING");
+        assertThat(site.calls(Verb.MQSUB)).isNotEmpty().allMatch(call -> (call.options() & CMQC.MQSO_ALTER) == 0);
+        site.queueManager().faults().healAll();
+
+        await().until(() -> port.getReason().contains("delete 5 messages"));
+        assertAllFiveArrive(Map.of());
     }
 
     @Test

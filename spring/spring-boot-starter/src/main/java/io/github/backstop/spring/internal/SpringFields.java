@@ -61,6 +61,13 @@ enum SpringFields {
                 && (one.getType() == Log.class || TransactionDefinition.class.isAssignableFrom(one.getType())));
     }
 
+    /** The getters of these fields are final. */
+    static void showConsumers(DefaultMessageListenerContainer container, int sessions, boolean reconnects) {
+        ACTIVE.set(container, sessions);
+        REGISTERED.set(container, sessions);
+        RECOVERING.set(container, reconnects);
+    }
+
     Object of(Object source) {
         return ReflectionUtils.getField(find().orElseThrow(), source);
     }

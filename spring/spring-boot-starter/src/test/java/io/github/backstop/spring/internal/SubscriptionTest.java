@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.ibm.mq.jakarta.jms.MQConnectionFactory;
 import io.github.backstop.qmgr.EmbeddedQueueManager;
+import io.github.backstop.qmgr.record.Verb;
 import io.github.backstop.ra.server.Ports;
 import jakarta.jms.ConnectionFactory;
 import jakarta.jms.JMSContext;
@@ -19,9 +20,12 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.beans.factory.DisposableBean;
 import org.springframework.context.annotation.Bean;
+import org.springframework.core.env.Environment;
 import org.springframework.jms.annotation.JmsListener;
 import org.springframework.jms.config.DefaultJmsListenerContainerFactory;
+import org.springframework.jms.connection.CachingConnectionFactory;
 
 /** A durable listener keeps its backlog. Each start has a new state directory, as a new pod has. */
 class SubscriptionTest {
@@ -37,14 +41,30 @@ class SubscriptionTest {
     private final JMSContext client = site.client();
     private final JMSProducer publisher = client.createProducer();
 
-    static class Application {
+    static class Application implements DisposableBean {
         final List<String> seen = new CopyOnWriteArrayList<>();
+        private Runnable cleanUp = () -> { };
+
+        @Override
+        public void destroy() {
+            cleanUp.run();
+        }
 
         @Bean
-        DefaultJmsListenerContainerFactory jmsListenerContainerFactory(ConnectionFactory connections) {
+        DefaultJmsListenerContainerFactory jmsListenerContainerFactory(ConnectionFactory connections,
+                Environment environment) {
             return Site.containers(connections, factory -> {
                 factory.setSubscriptionDurable(true);
-                factory.setClientId("shop");
+                factory.setRecoveryInterval(100L);
+                factory.setSessionTransacted(!environment.containsProperty("untransacted"));
+                if (environment.containsProperty("caching")) {
+                    CachingConnectionFactory caching = new CachingConnectionFactory(connections);
+                    caching.setClientId("shop");
+                    factory.setConnectionFactory(caching);
+                    cleanUp = caching::destroy;
+                } else {
+                    factory.setClientId("shop");
+                }
             });
         }
 
@@ -79,6 +99,24 @@ class SubscriptionTest {
 
         assertAllFiveArrive(usual);
         assertThat(site.logged("BSTP4310W")).isEmpty();
+    }
+
+    @ParameterizedTest
+    @Tag("spring")
+    @CsvSource({"untransacted, true, selector, JMSPriority > 0", "caching, true, topic, rates/#",
+        "backstop.ports.rates.enabled, false, topic, rates/#"})
+    void aListenerOnSpringsContainerDoesNotSubscribeEither(String setting, String is, String property, String value) {
+        Map<String, String> usual = Map.of(setting, is);
+        subscribeAndLeave(usual);
+        assertThat(site.logged("BSTP4310W")).isNotEmpty();
+        site.queueManager.recorder().start();
+
+        start(Map.of(setting, is, property, value));
+
+        await().until(() -> site.queueManager.recorder().calls(Verb.MQSUB).size() > 2); // the container retries
+        assertThat(site.logged("BSTP4316E")).singleElement().asString()
+                .contains("rates", "delete 5 messages", "subscription attribute");
+        assertAllFiveArrive(usual);
     }
 
     @ParameterizedTest
