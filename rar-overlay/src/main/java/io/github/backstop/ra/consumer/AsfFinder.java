@@ -2,6 +2,7 @@
 package io.github.backstop.ra.consumer;
 
 import io.github.backstop.platform.DispatchThread;
+import io.github.backstop.ra.inbound.ConsumerPause;
 import io.github.backstop.ra.inbound.ConsumerWatch;
 import io.github.backstop.ra.inbound.DeliveryLoop;
 import io.github.backstop.ra.inbound.Finder;
@@ -15,12 +16,14 @@ import jakarta.jms.ServerSessionPool;
 import jakarta.jms.Session;
 
 /** Offers the loop's sessions to IBM's connection consumer, which loads each with a reference to one message. */
-final class AsfFinder implements Finder {
+final class AsfFinder implements Finder, ConsumerPause.Target {
 
     private final DeliveryLoop loop;
     private final DispatchThread thread;
     private volatile ConnectionConsumer consumer; // written under this; null while there is none
     private Sessions sessions; // guarded by this; those of the consumer
+    private PortDestination destination; // guarded by this; of the latest consumer
+    private String condition; // guarded by this; its selector
 
     AsfFinder(DeliveryLoop loop) {
         this.loop = loop;
@@ -29,6 +32,7 @@ final class AsfFinder implements Finder {
 
     @Override
     public void start() throws JMSException {
+        loop.consumerPause().applyTo(this);
         open(loop.source().destination(), loop.source().selector());
         new ConsumerWatch(loop, () -> consumer != null && thread.hasEnded() && !loop.isMuted(),
                 "IBM's connection consumer ended without reporting an error").start();
@@ -36,6 +40,8 @@ final class AsfFinder implements Finder {
     }
 
     private synchronized void open(PortDestination from, String selector) throws JMSException {
+        destination = from;
+        condition = selector;
         sessions = new Sessions(this);
         consumer = from.connectionConsumer(loop.connection(), selector, sessions);
     }
@@ -46,6 +52,11 @@ final class AsfFinder implements Finder {
             thread.forget();
             open(from, selector);
         }
+    }
+
+    @Override
+    public synchronized void reopen() throws JMSException {
+        reopen(destination, condition);
     }
 
     @Override
@@ -76,6 +87,7 @@ final class AsfFinder implements Finder {
                 throw new JMSException("the listener port is stopping");
             }
             open.thread.noteCurrent();
+            open.loop.consumerPause().beginDispatch();
             return new Offer(open.loop, open.loop.takeSession());
         }
     }
@@ -93,7 +105,9 @@ final class AsfFinder implements Finder {
         @Override
         public void start() throws JMSException {
             loop.dispatch(session, LoadedMessage::fetch);
-            loop.awaitSession();
+            do {
+                loop.awaitSession();
+            } while (!loop.consumerPause().endDispatch());
         }
     }
 }

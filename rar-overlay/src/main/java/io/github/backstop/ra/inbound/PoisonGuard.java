@@ -6,6 +6,7 @@ import io.github.backstop.port.failure.FailedDelivery;
 import io.github.backstop.ra.overlay.GatedEndpoint;
 import io.github.backstop.ra.requeue.MoveOutcome;
 import io.github.backstop.ra.requeue.Requeue;
+import io.github.backstop.ra.support.OwnThreads;
 import jakarta.jms.Message;
 import java.time.Duration;
 import java.util.Optional;
@@ -38,20 +39,42 @@ final class PoisonGuard {
 
     /** A failed commit and a timeout roll back too, so only the resource knows of every rollback. */
     void callingBean(DeliveryLoop loop, PooledSession session) {
-        if (session.isXa() && logsInBeforeRollback(loop)) {
+        if (session.isXa() && racesWithClient(loop)) {
             Thread delivery = Thread.currentThread();
-            session.lender().beforeRollback(() -> loop.consumerLogin.send(delivery));
+            session.lender().beforeRollback(() -> beforeLastRollback(loop, delivery));
         }
     }
 
     void beanThrew(DeliveryLoop loop, PooledSession session) {
-        if (!session.isXa() && logsInBeforeRollback(loop)) {
-            loop.consumerLogin.send(Thread.currentThread());
+        if (!session.isXa() && racesWithClient(loop)) {
+            beforeLastRollback(loop, Thread.currentThread());
+        }
+    }
+
+    /** Returns what must follow the rollback. After a timeout the bean runs on, so the move cannot wait for it. */
+    private Runnable beforeLastRollback(DeliveryLoop loop, Thread delivery) {
+        boolean timedOut = !delivery.equals(Thread.currentThread());
+        Object holder = timedOut ? this : delivery;
+        if (!loop.consumerPause().begin(holder)) {
+            loop.consumerLogin.send(delivery);
+        } else if (timedOut) {
+            return () -> OwnThreads.start("mover", loop.source().port(), () -> moveAfterTimeout(loop, delivery));
+        }
+        return () -> { };
+    }
+
+    private void moveAfterTimeout(DeliveryLoop loop, Thread delivery) {
+        try {
+            if (loop.isAdmitting()) {
+                moveBeforeClient(loop, delivery);
+            }
+        } finally {
+            loop.consumerPause().end(this);
         }
     }
 
     /** With several sessions, IBM's connection consumer sees a message as soon as it has been rolled back. */
-    private boolean logsInBeforeRollback(DeliveryLoop loop) {
+    private boolean racesWithClient(DeliveryLoop loop) {
         return current != null && loop.settings().maximumSessions() > 1 && loop.consumerLogin.isNeededFor(current);
     }
 
@@ -73,17 +96,21 @@ final class PoisonGuard {
             }
         } else if (current != null && failure.isPresent()
                 && requeue.afterFailure(current, failure.get()) == MoveOutcome.NOT_DUE && precedesClient(loop)) {
-            requeue.moveBeforeClient(current, failure.get());
-            if (loop.consumerLogin.isNeededFor(current) && !requeue.hasJustMoved(current.messageId())) {
-                loop.consumerLogin.send(Thread.currentThread());
-            }
+            moveBeforeClient(loop, Thread.currentThread());
         }
     }
 
-    /** A stopping port moves nothing. With a free session, IBM's connection consumer has begun its move already. */
+    private void moveBeforeClient(DeliveryLoop loop, Thread delivery) {
+        if (!requeue.moveBeforeClient(current) && loop.consumerLogin.isNeededFor(current)) {
+            loop.consumerLogin.send(delivery);
+        }
+    }
+
+    /** A stopping port moves nothing. With a free session and no pause, IBM's consumer has begun its move already. */
     private static boolean precedesClient(DeliveryLoop loop) {
         ConsumerType type = loop.type();
-        boolean clientHasBegun = type.loadsSessions() && loop.settings().maximumSessions() > 1;
+        boolean clientHasBegun = type.loadsSessions() && loop.settings().maximumSessions() > 1
+                && !loop.consumerPause().isHeldBy(Thread.currentThread());
         return loop.isAdmitting() && type.letsClientMove(loop.source()) && !clientHasBegun;
     }
 }

@@ -99,8 +99,10 @@ public interface Requeue extends AutoCloseable {
         return Optional.empty();
     }
 
-    /** Makes the move that IBM's client would make at its next get of this failed message, if there is one. */
-    default void moveBeforeClient(MessageReference message, FailedDelivery failure) { }
+    /** Makes the move that IBM's client would make at its next get of this failed message. Returns whether it has. */
+    default boolean moveBeforeClient(MessageReference message) {
+        return false;
+    }
 
     /** As {@link #moveBeforeClient}, for messages that are at BOTHRESH already. Call it before the first get. */
     default void moveWaitingBeforeClient(boolean hasSelector) { }

@@ -2,7 +2,6 @@
 package io.github.backstop.ra.requeue;
 
 import io.github.backstop.connector.move.MessageReference;
-import io.github.backstop.port.failure.FailedDelivery;
 import io.github.backstop.ra.mq.MqConnections;
 import io.github.backstop.ra.mq.SideConnections;
 import io.github.backstop.runtime.Activation;
@@ -35,10 +34,8 @@ public final class SubscriberMoves implements Requeue {
     }
 
     @Override
-    public void moveBeforeClient(MessageReference message, FailedDelivery failure) {
-        if (knowsQueue()) {
-            shortcut.move(message, failure);
-        }
+    public boolean moveBeforeClient(MessageReference message) {
+        return knowsQueue() && shortcut.move(message);
     }
 
     @Override

@@ -10,6 +10,7 @@ import jakarta.jms.JMSException;
 import jakarta.jms.Session;
 import java.time.Duration;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Supplier;
 import javax.transaction.xa.XAException;
 import javax.transaction.xa.XAResource;
 import javax.transaction.xa.Xid;
@@ -35,7 +36,7 @@ public final class Lender implements XAResource {
 
     private volatile boolean expired;
     private volatile boolean askedToPrepare;
-    private volatile Runnable beforeRollback; // null unless the present delivery has one
+    private volatile Supplier<Runnable> beforeRollback; // null unless the present delivery has one
 
     public Lender(XAResource resource, Session session, LendingConnection connection) {
         this.resource = resource;
@@ -120,8 +121,11 @@ public final class Lender implements XAResource {
         return askedToPrepare;
     }
 
-    /** Runs the action if the present delivery is rolled back, while its message is still locked. */
-    public void beforeRollback(Runnable action) {
+    /**
+     * Runs the action if the present delivery is rolled back, while its message is still locked. What it returns runs
+     * after the rollback, also if that fails.
+     */
+    public void beforeRollback(Supplier<Runnable> action) {
         beforeRollback = action;
     }
 
@@ -178,14 +182,16 @@ public final class Lender implements XAResource {
 
     @Override
     public void rollback(Xid xid) throws XAException {
-        Runnable first = beforeRollback;
+        Supplier<Runnable> first = beforeRollback;
+        Runnable last = () -> { };
         Loan ending = deactivate(xid);
         try {
             if (ending != null && first != null) {
-                first.run();
+                last = first.get();
             }
             resource.rollback(xid);
         } finally {
+            last.run();
             completed(ending);
         }
     }

@@ -1,0 +1,172 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.github.backstop.ra.inbound;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.ibm.mq.constants.CMQC;
+import io.github.backstop.port.management.ListenerPortMXBean;
+import io.github.backstop.qmgr.record.Verb;
+import io.github.backstop.ra.BackstopActivationSpec;
+import io.github.backstop.ra.server.AdapterLog;
+import io.github.backstop.ra.server.Ports;
+import io.github.backstop.ra.server.TestBean;
+import io.github.backstop.testing.Waits;
+import jakarta.resource.ResourceException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Where several sessions need IBM's consumer, a move at BOTHRESH still keeps every header. */
+@Tag("client")
+class PausedConsumerTest extends MoverFixture {
+    // priorities, because a publication does not keep its ids
+    private static final int POISON = 3;
+    private static final int GOOD = 4;
+    private static final int SLOW = 5;
+    private static final String FOLDER = "<routing><branch>north</branch></routing>";
+
+    private final CompletableFuture<Void> release = new CompletableFuture<>();
+
+    enum Source { EXCLUSIVE, UNINDEXED, DURABLE, SHARED_DURABLE }
+
+    enum Failure { ROLLBACK, NO_TRANSACTION, TIMEOUT }
+
+    @AfterEach
+    void endDeliveries() {
+        release.complete(null);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"EXCLUSIVE", "DURABLE"})
+    void eachMovedMessageIsWhole(Source source) throws Exception {
+        assertWholeMoves(source, Failure.ROLLBACK, 2, 12);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"EXCLUSIVE, ROLLBACK, 1", "EXCLUSIVE, NO_TRANSACTION, 3", "UNINDEXED, ROLLBACK, 2",
+        "DURABLE, ROLLBACK, 1", "DURABLE, TIMEOUT, 2", "SHARED_DURABLE, ROLLBACK, 3"})
+    @Tag("adapter")
+    void alsoInALongRun(Source source, Failure failure, int threshold) throws Exception {
+        assertWholeMoves(source, failure, threshold, 100);
+    }
+
+    /** The delivery that has timed out goes on too. */
+    @ParameterizedTest
+    @CsvSource({"EXCLUSIVE, TIMEOUT", "DURABLE, ROLLBACK", "DURABLE, NO_TRANSACTION"})
+    @Tag("adapter")
+    void aDeliveryThatHangsHoldsUpNeitherTheMoveNorTheNextMessage(Source source, Failure failure) throws Exception {
+        ListenerPortMXBean port = start(source, failure, 1, "-1");
+        send(source, marked(Original.text("slow"), SLOW));
+        await().until(() -> port.getActiveSessions() == 1);
+
+        send(source, marked(SenderHeader.MQHSAP.before(Original.text("order")), POISON));
+        assertWholeOnBackoutQueue(1);
+        send(source, marked(Original.text("next"), GOOD));
+
+        await().until(() -> port.getCommitted() == 1);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"EXCLUSIVE", "DURABLE"})
+    @Tag("adapter")
+    void afterAFailureThatStopsThePortTheNextStartMovesIt(Source source) throws Exception {
+        ListenerPortMXBean port = start(source, Failure.ROLLBACK, 1, "0");
+        send(source, marked(SenderHeader.MQHSAP.before(Original.text("order")), POISON));
+        Ports.awaitState("port", "STOPPED");
+        assertThat(site.depth("BOQ")).isZero();
+
+        port.start();
+
+        assertWholeOnBackoutQueue(1);
+    }
+
+    private void assertWholeMoves(Source source, Failure failure, int threshold, int count) throws Exception {
+        release.complete(null);
+        ListenerPortMXBean port = start(source, failure, threshold, "-1");
+        Random random = new Random(threshold);
+        List<Original> messages = new ArrayList<>();
+        int poison = 0;
+        for (int number = 0; number < count; number++) {
+            boolean fails = random.nextBoolean();
+            poison += fails ? 1 : 0;
+            messages.add(marked(random.nextBoolean() ? SenderHeader.MQHSAP.before(Original.text("order"))
+                    : Original.rfh2(546, 1208, 1208, FOLDER), fails ? POISON : GOOD));
+        }
+
+        try (AdapterLog log = new AdapterLog()) {
+            send(source, messages.toArray(Original[]::new));
+
+            assertWholeOnBackoutQueue(poison);
+            int good = count - poison;
+            await().until(() -> port.getCommitted() == good);
+            assertThat(port.getRolledBack()).isEqualTo((long) poison * threshold);
+            assertThat(log.lines()).as("reconnections").noneMatch(line -> line.startsWith("BSTP0013W"));
+        }
+        assertThat(port.getConsumer()).isEqualTo("IBM's connection consumer");
+    }
+
+    private void assertWholeOnBackoutQueue(int count) {
+        await().until(() -> site.queue("BOQ").isSettledAt(count));
+        assertThat(on("BOQ")).map(moved -> new String(moved.data(), StandardCharsets.ISO_8859_1))
+                .allMatch(data -> data.contains("SAPH") || data.contains(FOLDER));
+    }
+
+    private ListenerPortMXBean start(Source source, Failure failure, int threshold, String maximumRetries)
+            throws ResourceException {
+        site.queueManager().mqsc(NEWS + """
+                ALTER QMODEL(SYSTEM.DURABLE.MODEL.QUEUE) BOTHRESH(%1$d) BOQNAME(BOQ)
+                ALTER QLOCAL(Q1) BOTHRESH(%1$d) DEFSOPT(%2$s)
+                """.formatted(threshold, source == Source.EXCLUSIVE ? "EXCL" : "SHARED"));
+        if (source == Source.UNINDEXED) { // the answer to the port's probe
+            site.queueManager().faults().fail(Verb.MQGET, "Q1", CMQC.MQRC_MSG_ID_ERROR);
+        }
+        Consumer<BackstopActivationSpec> values = spec -> {
+            spec.setMaximumSessions("5");
+            spec.setMaximumRetries(maximumRetries);
+        };
+        ListenerPortMXBean port = site.start("port", failing(failure), isTopic(source)
+                ? Site.subscription("news", Site.durable(source == Source.DURABLE ? "shop" : "", "news", values))
+                : values);
+        site.queueManager().faults().healAll();
+        return port;
+    }
+
+    private TestBean failing(Failure failure) {
+        TestBean.Handler handler = (message, transaction) -> {
+            if (message.getJMSPriority() == SLOW) {
+                Waits.join(release);
+            } else if (message.getJMSPriority() == POISON && failure == Failure.TIMEOUT) {
+                transaction.timeOut();
+                Waits.join(release);
+            } else if (message.getJMSPriority() == POISON) {
+                throw new IllegalStateException("no such customer");
+            }
+        };
+        return failure == Failure.NO_TRANSACTION ? TestBean.withoutTransaction("bean", handler)
+                : TestBean.transacted("bean", handler);
+    }
+
+    private void send(Source source, Original... messages) throws Exception {
+        put(isTopic(source) ? "NEWS" : "Q1", messages);
+    }
+
+    private static boolean isTopic(Source source) {
+        return source == Source.DURABLE || source == Source.SHARED_DURABLE;
+    }
+
+    private static Original marked(Original message, int priority) {
+        return message.with(fields -> {
+            fields.messageId = CMQC.MQMI_NONE;
+            fields.priority = priority;
+        });
+    }
+}
