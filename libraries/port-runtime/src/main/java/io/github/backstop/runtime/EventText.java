@@ -122,7 +122,7 @@ record EventText(PortMessage message, String line) {
             case CONFIGURATION -> StopWording.cannotRecover(reason)
                     ? text(port, PortMessage.CANNOT_RECOVER, reason, jmx)
                     : text(port, PortMessage.CONFIGURATION_REFUSED, reason,
-                            StopWording.offersRestart(reason) ? " and" : "; correct them, then", jmx);
+                            StopWording.offersRestart(reason) ? " and" : ". Correct them, then", jmx);
             case CLOSED -> text(port, PortMessage.CLOSED, reason);
         };
     }

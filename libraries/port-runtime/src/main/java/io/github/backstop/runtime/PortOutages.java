@@ -281,8 +281,9 @@ public final class PortOutages {
         pause.retryDueMillis = guarded.millis() + wait.toMillis();
         pause.expectRetry(guarded, wait);
         String what = atMessage ? pause.describeWait() : "paused by an outage";
+        String next = atMessage ? "retry " + pause.attempt : "test " + pause.attempt + " of whether the outage is over";
         Sentence reason = EventText.cause(pause.last.cause()).between(what + "; cause: ", "").followedBy(trouble)
-                .between("", "; attempt " + pause.attempt + " follows after " + wait.toSeconds() + " s");
+                .between("", "; " + next + " follows after " + wait.toSeconds() + " s");
         consumer.await(reason, atMessage ? PortMessage.WAITS_AT_MESSAGE : PortMessage.OUTAGE_PAUSED, wait,
                 Optional.of(pause.last));
     }
