@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 /** The servers of a simulation, and what goes wrong with them. Each seed has only some kinds, so that none is rare. */
 final class Faults implements AutoCloseable {
     private static final int MOST_FAULTS = 6;
+    private static final int STEPS_OF_A_START = 30;
 
     /** Where a server is, with the chance of a fault there in a thousand. */
     enum Place {
@@ -39,6 +40,8 @@ final class Faults implements AutoCloseable {
     private long queueManagerDownUntil;
     private long lastRepair;
     private boolean backedUp;
+    private VirtualTime.Process aimedAt;
+    private int stepsToGo;
 
     Faults(Random random, VirtualTime time, SimulatedDatabase database, List<SimulatedDatabase.Client> clients) {
         this.random = random;
@@ -72,12 +75,20 @@ final class Faults implements AutoCloseable {
         return queueManagerDownUntil > time.millis();
     }
 
+    /** May choose one of the server's next steps for a fault. Chance seldom hits the few that start a job. */
+    void mayAimAt(SimulatedConsole server) {
+        if (random.nextInt(3) == 0) {
+            aimedAt = server.process;
+            stepsToGo = 1 + random.nextInt(STEPS_OF_A_START);
+        }
+    }
+
     /** A server is at a place where a fault can hit it, and where others can overtake it. */
     void step(VirtualTime.Process process, Place place) {
         if (!time.isInTask() || database.isInTransaction()) {
             return;
         }
-        if (random.nextInt(1000) < place.chance) {
+        if ((process == aimedAt && --stepsToGo == 0) || random.nextInt(1000) < place.chance) {
             strike(servers.stream().filter(server -> server.process == process).findFirst().orElseGet(this::anyServer));
         }
         time.step();

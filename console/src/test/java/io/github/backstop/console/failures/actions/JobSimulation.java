@@ -217,6 +217,7 @@ final class JobSimulation {
 
     private void ask(SimulatedConsole server, Request request, String what, Consumer<BulkJobs> call) {
         ledger.note(request.operator + " asks " + server.process.name + ": " + what);
+        faults.mayAimAt(server);
         server.handle(jobs -> {
             try {
                 call.accept(jobs);
