@@ -200,7 +200,7 @@ class NodeIdGuardTest {
 
         await().until(() -> logged.contains("BSTP0451E"));
         assertThat(waits()).singleElement().extracting(AwaitedResource::description).asString()
-                .contains("node id a,server,P100", "xa-servername=a;", "still runs, delete " + file + " instead");
+                .contains("node id a,server,P100", "xa-servername=a. ", "still runs, delete " + file + " instead");
         recovering.restore();
         assertThat(recovery).isNotDone();
         Files.delete(file);
