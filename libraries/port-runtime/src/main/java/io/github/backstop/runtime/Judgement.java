@@ -202,6 +202,10 @@ record Judgement(GuardedState guarded, Consumer consumer, PortOutages outages, F
         if (providerCount <= 1 || messageId == null || !record.mode().isOrdered() || delivery.activation.isTrial()) {
             return false;
         }
+        if (consumer.canFetch()
+                && record.pendingMove(delivery.fingerprint().key(messageId), providerCount).isPresent()) {
+            return true; // the verdict came after the adapter had asked whether a move is due
+        }
         return outages.isPaused() || guarded.deliveries.running().anyMatch(other -> other.outcome == null
                 && other.activation == delivery.activation && other.providerCount < providerCount
                 && messageId.equals(other.messageId) && other.traits.equals(delivery.traits));

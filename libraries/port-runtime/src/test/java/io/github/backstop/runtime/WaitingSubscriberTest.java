@@ -3,6 +3,7 @@ package io.github.backstop.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.backstop.port.failure.Rejection;
 import io.github.backstop.port.verdict.DeliveryOutcome;
 import io.github.backstop.runtime.support.PortFixture;
 import io.github.backstop.runtime.support.QuietPortLog;
@@ -36,6 +37,20 @@ class WaitingSubscriberTest {
         if (judged) {
             fail(first);
         }
+
+        assertThat(idle.started("bad", 2, true)).isFalse();
+    }
+
+    /** The idle session had asked for a move before the verdict, and was told that none was due. */
+    @Test
+    void anIdleSessionDoesNotGetAMessageThatIsToBeMoved() {
+        PortFixture subscriber = new PortFixture("retryFor", "25", "maximumSessions", "10");
+        subscriber.delegate.choosesInPause = true;
+        Delivery first = (Delivery) subscriber.open().port.enter();
+        Delivery idle = (Delivery) subscriber.port.enter();
+        first.started("bad", 1, false);
+        subscriber.port.reject("bad", new Rejection("", "no such product"));
+        first.completed(DeliveryOutcome.ROLLED_BACK, null);
 
         assertThat(idle.started("bad", 2, true)).isFalse();
     }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.runtime.support;
 
+import io.github.backstop.port.config.PortSettings;
 import io.github.backstop.runtime.Activation;
 import io.github.backstop.runtime.Delegate;
 import java.util.ArrayDeque;
@@ -10,6 +11,8 @@ import java.util.Queue;
 
 /** A consumer that connects unless told to fail, and remembers its lives. */
 public final class FakeDelegate implements Delegate {
+    /** As the consumer of a durable subscription on IBM MQ does. */
+    public volatile boolean choosesInPause;
     private final Queue<Exception> failures = new ArrayDeque<>();
     private final List<Activation> lives = new ArrayList<>();
     private Runnable duringActivation = () -> { };
@@ -24,6 +27,11 @@ public final class FakeDelegate implements Delegate {
 
     public void duringNextActivation(Runnable action) {
         duringActivation = action;
+    }
+
+    @Override
+    public boolean choosesMessages(PortSettings settings) {
+        return choosesInPause;
     }
 
     @Override
