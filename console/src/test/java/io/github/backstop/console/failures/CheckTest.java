@@ -150,7 +150,7 @@ class CheckTest extends Incident {
         sender.put("ORDERS", Sender.text("good"));
 
         await().untilAsserted(() -> assertThat(check().text()).contains("WARNING NOTHING_COMMITS",
-                "its commits fail; cause: prepare refused", "max_prepared_transactions"));
+                "its commits fail. Cause: prepare refused", "max_prepared_transactions"));
     }
 
     @Test

@@ -68,11 +68,11 @@ class PendingTransactionsTest {
     @Test
     void healthNamesTheBranchToViewersAndItsFailureToOperatorsAndStaysUp() throws Exception {
         assertThat(health(as("viewer"))).contains("\"1:0b:02\":\"COMMIT pending for 120 s; database shop\"",
-                "waiting for database shop", "delete marker").doesNotContain("connection refused", "no grant");
+                "waiting for database shop", "Delete marker").doesNotContain("connection refused", "no grant");
         assertThat(health(as("operator"))).contains("backstop-transactions",
                 "\"1:0a:01\":\"COMMIT pending for 90 s; port orders; queue manager QM1; reason 2538\"",
                 "\"1:0b:02\":\"COMMIT pending for 120 s; database shop; connection refused\"", "1:0c:02",
-                "\"backstop-recovery\",\"status\":\"UP\"", "waiting for database shop", "delete marker", "no grant");
+                "\"backstop-recovery\",\"status\":\"UP\"", "waiting for database shop", "Delete marker", "no grant");
         assertThat(health(Http.get("/health", null))).doesNotContain("1:0a:01", "orders", "shop");
     }
 
