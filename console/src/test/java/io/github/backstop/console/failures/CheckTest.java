@@ -85,7 +85,7 @@ class CheckTest extends Incident {
 
         sender.put("ORDERS", Sender.text("hopeless 2"));
         await().untilAsserted(() -> assertThat(check().text()).contains("WARNING NOTHING_COMMITS",
-                "several messages have failed; cause: java.lang.IllegalStateException: sold out"));
+                "several messages have failed. Cause: java.lang.IllegalStateException: sold out"));
 
         fixed = true;
         sender.put("ORDERS", Sender.text("good"));
