@@ -25,7 +25,7 @@ final class NumberedMessage extends ActiveMQMessage {
 
     @Override
     public boolean propertyExists(String name) {
-        return true;
+        return "JMSXDeliveryCount".equals(name);
     }
 
     @Override
