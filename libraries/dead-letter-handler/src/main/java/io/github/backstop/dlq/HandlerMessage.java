@@ -6,8 +6,7 @@ import io.github.backstop.common.log.SafeText;
 /** Everything the handler says, subject first. */
 public enum HandlerMessage {
     /** The number is that of runmqdlq's own start message (C-38). */
-    STARTED("BSTP0601I", "queue %s: the dead-letter handler begins; rules: %s. No rule is applied. Correct the table "
-            + "(AMQ8708)"),
+    STARTED("BSTP0601I", "queue %s: the dead-letter handler begins; rules: %s (AMQ8708)"),
     ENDED("BSTP0602I", "queue %s: the dead-letter handler ends: %s; %s messages were taken away, %s tries were "
             + "refused"),
     DONE("BSTP0603I", "message %s (%s, meant for %s): rule in line %s, %s: done, to %s"),

@@ -48,7 +48,7 @@ class HandleCommandTest {
         site.dead(Dead.to("ORDERS"));
         assertThat(run("WAIT(NO)\nACTION(RETRY)")).isZero();
         assertThat(site.depth("ORDERS")).isOne();
-        assertThat(out.toString()).contains("BSTP0601I queue DLQ: the dead-letter handler begins", "AMQ8708",
+        assertThat(out.toString()).contains("BSTP0601I queue DLQ: the dead-letter handler begins; rules: 1 (AMQ8708)",
                 "BSTP0603I message ID:", "1 messages were taken away");
     }
 
