@@ -28,7 +28,6 @@ import org.w3c.dom.Element;
 
 /** Changes an Open Liberty by replacing its files, which a running server notices. It creates a missing server. */
 public final class LibertyDriver implements ServerDriver {
-    private static final String READY = "CWWKF0011I";
     private static final String UPDATED = "CWWKG001[78]I";
 
     private final ServerLocation location;
@@ -160,9 +159,9 @@ public final class LibertyDriver implements ServerDriver {
         Files.setPosixFilePermissions(Files.createDirectories(configuration.path("${server.output.dir}/workarea")),
                 PosixFilePermissions.fromString("rwx------"));
         location.progress().accept("Starting Liberty");
-        MessagesLog log = new MessagesLog(configuration, program::isRunning);
+        MessagesLog log = new MessagesLog(configuration, work.objects(), program::isRunning);
         program.start(work.variables().keySet());
-        log.await(READY, applications(work.objects()), Set.of());
+        log.await(MessagesLog.READY, applications(work.objects()), Set.of());
     }
 
     /** An object is there before the application that needs it, and goes only after the one that had needed it. */
@@ -177,32 +176,32 @@ public final class LibertyDriver implements ServerDriver {
         others.removeAll(released);
 
         copyFiles(work.changes().stream().filter(change -> !releases.contains(change)).toList());
-        update(work.changes().stream().filter(change -> change.isRemoval()
+        update(work, work.changes().stream().filter(change -> change.isRemoval()
                 && change.object().kind() == Kind.APPLICATION).toList(), Set.of(), Set.of());
-        update(work.changes().stream().filter(change -> !change.isRemoval()).toList(),
+        update(work, work.changes().stream().filter(change -> !change.isRemoval()).toList(),
                 applications(additions.stream().map(Change::object).toList()), others);
         if (!releases.isEmpty()) {
             location.progress().accept("Deploying " + String.join(", ", released));
-            MessagesLog log = runningLog(configuration());
+            MessagesLog log = runningLog(configuration(), work);
             copyFiles(releases);
             log.await("", released, others);
         }
-        update(work.changes().stream().filter(Change::isRemoval).toList(), Set.of(), all);
+        update(work, work.changes().stream().filter(Change::isRemoval).toList(), Set.of(), all);
     }
 
-    private void update(List<Change> changes, Set<String> starting, Set<String> others)
+    private void update(Work work, List<Change> changes, Set<String> starting, Set<String> others)
             throws IOException, InterruptedException, RefusedException {
         LibertyConfiguration configuration = edited(changes);
         if (!configuration.changedFiles().isEmpty()) {
             location.progress().accept("Updating Liberty's configuration");
-            MessagesLog log = runningLog(configuration);
+            MessagesLog log = runningLog(configuration, work);
             save(configuration);
             log.await(UPDATED, starting, others);
         }
     }
 
-    private MessagesLog runningLog(LibertyConfiguration configuration) throws IOException, RefusedException {
-        MessagesLog log = new MessagesLog(configuration, program::isRunning);
+    private MessagesLog runningLog(LibertyConfiguration configuration, Work work) throws IOException, RefusedException {
+        MessagesLog log = new MessagesLog(configuration, work.objects(), program::isRunning);
         if (!log.exists()) {
             throw new RefusedException("install needs Liberty's log, and has not found it in " + log.file() + ".");
         }

@@ -293,16 +293,21 @@ public final class WildFlyDriver implements ServerDriver {
         return clean;
     }
 
-    /** An application that has nothing to do with Backstop must not make each installation fail. */
     private void refuseOwnBootErrors(Work work) throws IOException, InterruptedException, RefusedException {
         String errors = server().run(List.of("/core-service=management:read-boot-errors"))
                 .orRefuse("WildFly has started with errors, and does not list them");
-        Stream<String> names = Stream.concat(Stream.of(WildFlyObjects.ADAPTER), work.objects().stream()
-                .map(object -> object.kind() == Kind.DATA_SOURCE ? Resources.poolName(object) : object.name()));
-        if (names.anyMatch(name -> errors.contains("=> \"" + name + "\")"))) {
+        if (namesOwnObject(errors, work)) {
             throw new RefusedException("WildFly has started with errors:\n" + errors.strip());
         }
         location.progress().accept("Warning: WildFly has started with errors in other parts. See "
                 + home.log().getParent());
+    }
+
+    /** An application that the file lacks must not make each installation fail. If it ran, its ports tell. */
+    boolean namesOwnObject(String bootErrors, Work work) {
+        Stream<String> names = work.objects().stream().filter(object -> own.contains(object.id()))
+                .map(object -> object.kind() == Kind.DATA_SOURCE ? Resources.poolName(object) : object.name());
+        return Stream.concat(Stream.of(WildFlyObjects.ADAPTER), names)
+                .anyMatch(name -> bootErrors.contains("=> \"" + name + "\")"));
     }
 }

@@ -18,9 +18,12 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Liberty's files, with a stand-in for its command that logs a start. */
 class LibertyDriverTest {
@@ -148,8 +151,42 @@ class LibertyDriverTest {
                 E CWWKG0075E: The value 543x is not valid for attribute portNumber of configuration element dataSource.
                 A CWWKF0011I: The shop server is ready to run a smarter planet.
                 """);
+        Files.writeString(server.resolve("server.env"), "DB_PORT=543x\n");
+        ServerObject source = ServerObject.of(Kind.DATA_SOURCE, "jdbc/shop", Map.of("portNumber", "${env.DB_PORT}"));
 
-        assertThatThrownBy(() -> apply(List.of())).hasMessageContaining("543x is not valid");
+        assertThatThrownBy(() -> apply(List.of(addition(source)))).hasMessageContaining("543x is not valid");
+        assertThatThrownBy(() -> driver().apply(new Work(List.of(), List.of(source), Map.of(), Set.of(), true)))
+                .as("a second run, which finds the error in the log").hasMessageContaining("543x is not valid");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"CWWKG0075E: The value 15x is not valid for attribute portNumber of element dataSource.",
+        "CWWKF0001E: A feature definition could not be found for usr:audit-1.0",
+        "J2CA7002E: An exception occurred while installing the resource adapter sap."})
+    void anErrorOfTheTeamsOwnElementsCountsOnlyIfItIsNew(String error) throws Exception {
+        List<Change> changes = List.of(addition(ServerObject.of(Kind.DATA_SOURCE, "jdbc/shop",
+                Map.of("poolName", "shop", "portNumber", "5432"))), addition(setting("feature mdb-4.0", Map.of())));
+        String goodStart = Files.readString(home.resolve("start.log"));
+        Path log = server.resolve("logs/messages.log");
+        Files.writeString(home.resolve("start.log"), "[1/9/27] E " + error + "\n" + goodStart);
+
+        apply(changes); // no log tells of an earlier start
+        apply(changes);
+
+        Files.writeString(log, goodStart);
+        assertThatThrownBy(() -> apply(changes)).hasMessageEndingWith(error);
+    }
+
+    @Test
+    void aFeatureOfTheFileThatLibertyLacksCountsAlsoIfItWasLoggedBefore() throws Exception {
+        Files.writeString(home.resolve("start.log"), """
+                E CWWKF0001E: A feature definition could not be found for mdb-4.0
+                A CWWKF0011I: The shop server is ready to run a smarter planet.
+                """);
+        for (int run = 0; run < 2; run++) {
+            assertThatThrownBy(() -> apply(List.of(addition(setting("feature mdb-4.0", Map.of())))))
+                    .hasMessageEndingWith("mdb-4.0");
+        }
     }
 
     @Test
@@ -163,6 +200,10 @@ class LibertyDriverTest {
 
     private static ServerObject setting(String name, Map<String, String> properties) {
         return ServerObject.of(Kind.SETTING, name, properties);
+    }
+
+    private static Change addition(ServerObject object) {
+        return new Change(Optional.empty(), Optional.of(object), !object.files().isEmpty());
     }
 
     private void apply(List<Change> changes) throws Exception {

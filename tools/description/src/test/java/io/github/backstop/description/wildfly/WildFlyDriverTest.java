@@ -161,6 +161,18 @@ class WildFlyDriverTest {
     }
 
     @Test
+    void onlyTheBootErrorsOfTheFilesApplicationsCount() throws Exception {
+        ServerObject described = ServerObject.of(Kind.APPLICATION, "sample.jar", Map.of());
+        ServerObject kept = ServerObject.of(Kind.APPLICATION, "reports.war", Map.of());
+        Work work = new Work(List.of(), List.of(described, kept), Map.of(), Set.of(), true);
+        WildFlyDriver driver = server.driver(NODE_ID);
+        driver.read(List.of(described));
+
+        assertThat(driver.namesOwnObject("\"address\" => [(\"deployment\" => \"reports.war\")]", work)).isFalse();
+        assertThat(driver.namesOwnObject("\"address\" => [(\"deployment\" => \"sample.jar\")]", work)).isTrue();
+    }
+
+    @Test
     void aLineBreakDoesNotBecomeACommand() {
         ServerObject port = ServerObject.of(Kind.PORT, "lp/a", Map.of("description", "one\n:shutdown"));
 
