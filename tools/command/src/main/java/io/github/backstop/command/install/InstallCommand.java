@@ -36,6 +36,8 @@ import picocli.CommandLine.Spec;
             "Bring one server to what backstop.yaml describes.",
             "Run it on the server's host, as the server's user."})
 public final class InstallCommand implements Callable<Integer> {
+    private static final int USUAL_WAIT_SECONDS = 180;
+
     @Spec
     private CommandSpec spec;
 
@@ -66,7 +68,7 @@ public final class InstallCommand implements Callable<Integer> {
     @Option(names = "--change-subscription", description = "Confirm that a durable subscription is left behind.")
     private boolean changeSubscription;
 
-    @Option(names = "--wait", paramLabel = "SECONDS", defaultValue = "180",
+    @Option(names = "--wait", paramLabel = "SECONDS", defaultValue = "" + USUAL_WAIT_SECONDS,
             description = "How long the ports may take once all is deployed. Default: ${DEFAULT-VALUE}.")
     private int waitSeconds;
 
@@ -125,7 +127,7 @@ public final class InstallCommand implements Callable<Integer> {
                 operands.subList(directory.isPresent() ? 1 : 0, operands.size()), System.getenv(), this::say));
         return new Installer(driver, login.console(driver, secrets.operatorPassword(), System.getenv()),
                 new InstallOptions(dryRun, overwrite, Set.copyOf(reset), changeSubscription,
-                        Duration.ofSeconds(waitSeconds)), this::say);
+                        Duration.ofSeconds(waitSeconds), Duration.ofSeconds(USUAL_WAIT_SECONDS)), this::say);
     }
 
     private void say(String text) {

@@ -11,6 +11,7 @@ import java.util.Set;
  * @param reset              names of the objects whose changes on the server are given up
  * @param changeSubscription a durable subscription may be left behind
  * @param waitFor            how long the ports may take, once all is deployed
+ * @param waitForMissing     how long a port that ran before may at least be missing, because that takes a change back
  */
 public record InstallOptions(boolean dryRun, boolean overwrite, Set<String> reset, boolean changeSubscription,
-        Duration waitFor) { }
+        Duration waitFor, Duration waitForMissing) { }

@@ -89,8 +89,8 @@ public final class Installer {
         }
         InstallRecord record = adoption
                 ? stored.adopting(installed.withObjects(directory.keep(installed.objects(), checksums))) : stored;
-        new Rollout(driver, new PortWatch(console, options.waitFor(), out), directory, server, checksums)
-                .run(record, wanted, work, goesBack);
+        PortWatch watch = new PortWatch(console, options, server.deployedPorts(), out);
+        new Rollout(driver, watch, directory, server, checksums).run(record, wanted, work, goesBack);
     }
 
     /** Returns those that the server may read. One from a change on the server counts if that can be replaced. */

@@ -14,8 +14,12 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
-/** Waits for ports by name. A server's health is UP also while a port is missing or refused. */
-record PortWatch(PortConsole console, Duration limit, Consumer<String> progress) {
+/**
+ * Waits for ports by name. A server's health is UP also while a port is missing or refused.
+ *
+ * @param ranBefore the ports that were deployed before the installation
+ */
+record PortWatch(PortConsole console, InstallOptions options, Set<String> ranBefore, Consumer<String> progress) {
     private static final Duration PAUSE = Duration.ofMillis(500);
     private static final PortState ABSENT = new PortState(Health.MISSING, "not on the server");
 
@@ -25,7 +29,7 @@ record PortWatch(PortConsole console, Duration limit, Consumer<String> progress)
      * @param refusedBefore ports whose refusal may be an old one, and so does not end the wait
      */
     Map<String, PortState> await(Set<String> names, Set<String> refusedBefore) throws InterruptedException {
-        long deadline = System.nanoTime() + limit.toNanos();
+        long start = System.nanoTime();
         Map<String, String> shown = new HashMap<>();
         while (true) {
             Map<String, PortState> states = look(names);
@@ -36,11 +40,25 @@ record PortWatch(PortConsole console, Duration limit, Consumer<String> progress)
             });
             states.values().removeIf(state -> state.health() == Health.GOOD);
             boolean settled = states.values().stream().allMatch(state -> state.health() == Health.STOPPED);
-            if (settled || !newlyRefused(states, refusedBefore).isEmpty() || System.nanoTime() - deadline >= 0) {
+            if (settled || !newlyRefused(states, refusedBefore).isEmpty() || isOver(start, states)) {
                 return states;
             }
             Thread.sleep(PAUSE.toMillis());
         }
+    }
+
+    private boolean isOver(long start, Map<String, PortState> states) {
+        long waited = System.nanoTime() - start;
+        return waited >= options.waitFor().toNanos()
+                && (gone(states).isEmpty() || waited >= options.waitForMissing().toNanos());
+    }
+
+    /** Returns the ports that ran before, and are missing. */
+    Map<String, PortState> gone(Map<String, PortState> states) {
+        Map<String, PortState> gone = new TreeMap<>(states);
+        gone.entrySet().removeIf(port -> port.getValue().health() != Health.MISSING
+                || !ranBefore.contains(port.getKey()));
+        return gone;
     }
 
     static Set<String> newlyRefused(Map<String, PortState> states, Set<String> refusedBefore) {

@@ -2,15 +2,16 @@
 package io.github.backstop.description.install;
 
 import io.github.backstop.description.install.Comparison.Rules;
-import io.github.backstop.description.install.PortConsole.Health;
 import io.github.backstop.description.install.PortConsole.PortState;
 import io.github.backstop.description.server.Change;
 import io.github.backstop.description.server.Interruption;
 import io.github.backstop.description.server.RefusedException;
 import io.github.backstop.description.server.ServerDriver;
 import io.github.backstop.description.server.ServerObject;
+import io.github.backstop.description.server.ServerObject.Kind;
 import io.github.backstop.description.server.Work;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -34,9 +35,7 @@ record Rollout(ServerDriver driver, PortWatch watch, RecordDirectory directory, 
     void run(InstallRecord record, Release wanted, Work planned, boolean goesBack)
             throws IOException, InterruptedException, RefusedException {
         Release installed = record.installed().orElse(Release.NONE);
-        Set<String> removed = new TreeSet<>(installed.ports());
-        record.unfinished().forEach(release -> removed.addAll(release.ports()));
-        removed.removeAll(wanted.ports());
+        Set<String> removed = removedPorts(record, wanted, planned);
         Set<String> awaited = new TreeSet<>(before.deployedPorts());
         awaited.addAll(wanted.ports());
         awaited.removeAll(removed);
@@ -54,9 +53,12 @@ record Rollout(ServerDriver driver, PortWatch watch, RecordDirectory directory, 
             List<ServerObject> wayBack = directory.keep(record.unfinished().isEmpty() ? before.objects()
                     : new Comparison(kept.objects(), record, before.objects(), Rules.PLAIN, checksums).objects(),
                     checksums);
+            Set<String> withABean = replacesUnknownBuild(work, installed) ? wanted.ports() : awaited;
             directory.write(begun);
             try {
-                troubled = change(work, before.presentPorts(), awaited, before.refusedPorts());
+                change(work, before.presentPorts());
+                troubled = watch.await(awaited, before.refusedPorts());
+                requireAccepted(troubled, withABean);
             } catch (RefusedException | IOException failure) {
                 throw goBack(record, begun, withKnownFiles(wayBack, installed), work, failure);
             }
@@ -71,9 +73,37 @@ record Rollout(ServerDriver driver, PortWatch watch, RecordDirectory directory, 
         say("Done. Test the server with backstop check.");
     }
 
+    /** Returns the ports that are meant to go: with their bean, or with their object. */
+    private Set<String> removedPorts(InstallRecord record, Release wanted, Work work) {
+        Set<String> removed = new TreeSet<>(record.installed().orElse(Release.NONE).ports());
+        record.unfinished().forEach(release -> removed.addAll(release.ports()));
+        work.changes().stream().filter(change -> change.isRemoval() && change.object().kind() == Kind.PORT)
+                .map(change -> Wording.name(change.object())).filter(before.ports()::containsKey)
+                .forEach(removed::add);
+        removed.removeAll(wanted.ports());
+        return removed;
+    }
+
+    /** Returns whether an archive goes that no installation has brought, and whose beans are therefore unknown. */
+    private boolean replacesUnknownBuild(Work work, Release installed) throws IOException {
+        Map<ServerObject.Id, ServerObject> recorded = Comparison.byId(installed.objects());
+        for (Change change : work.changes()) {
+            boolean replaces = !change.isAddition() && (change.isRemoval() || change.filesChanged());
+            if (replaces && change.object().kind() == Kind.APPLICATION) {
+                ServerObject known = recorded.get(change.object().id());
+                List<Path> deployed = change.before().orElseThrow().files();
+                boolean isKnown = known != null
+                        && (deployed.isEmpty() || checksums.of(known.files()).equals(checksums.of(deployed)));
+                if (!isKnown) {
+                    return true;
+                }
+            }
+        }
+        return false;
+    }
+
     /** @param applicable the ports that the server has; they get an Apply if their settings change */
-    private Map<String, PortState> change(Work work, Set<String> applicable, Set<String> awaited,
-            Set<String> refusedBefore) throws IOException, InterruptedException, RefusedException {
+    private void change(Work work, Set<String> applicable) throws IOException, InterruptedException, RefusedException {
         driver.apply(work);
         List<String> ports = work.restart() ? List.of() : work.changes().stream()
                 .filter(change -> !change.isRemoval() && driver.interruption(change) == Interruption.PORT)
@@ -83,21 +113,26 @@ record Rollout(ServerDriver driver, PortWatch watch, RecordDirectory directory, 
             watch.console().apply(port);
         }
         say("Waiting for the ports");
-        Map<String, PortState> troubled = watch.await(awaited, refusedBefore);
-        Set<String> refused = PortWatch.newlyRefused(troubled, refusedBefore);
+    }
+
+    /**
+     * Refuses a result that calls for the way back.
+     *
+     * @param withABean the ports of which it is known that their bean stays
+     */
+    private void requireAccepted(Map<String, PortState> troubled, Set<String> withABean) throws RefusedException {
+        Map<String, PortState> refused = new TreeMap<>(troubled);
+        refused.keySet().retainAll(PortWatch.newlyRefused(troubled, before.refusedPorts()));
         if (!refused.isEmpty()) {
-            troubled.keySet().retainAll(refused);
-            throw new RefusedException("A port refuses its settings:" + PortWatch.list(troubled));
+            throw new RefusedException("A port refuses its settings:" + PortWatch.list(refused));
         }
         // Payara reports a good start also if it cannot load the adapter or an application.
-        Map<String, PortState> gone = new TreeMap<>(troubled);
-        gone.keySet().removeIf(port -> troubled.get(port).health() != Health.MISSING || !applicable.contains(port)
-                || refusedBefore.contains(port));
+        Map<String, PortState> gone = watch.gone(troubled);
+        gone.keySet().retainAll(withABean);
         if (!gone.isEmpty()) {
             throw new RefusedException("The server has not started the application of these ports. Its log has the "
                     + "cause." + PortWatch.list(gone));
         }
-        return troubled;
     }
 
     /** Returns the error with which the installation ends. */
@@ -138,8 +173,8 @@ record Rollout(ServerDriver driver, PortWatch watch, RecordDirectory directory, 
                 || comparison.changes().stream().map(driver::interruption).anyMatch(Interruption.RESTART::equals);
         try {
             // A port that had refused its earlier settings would refuse them again.
-            return change(new Work(comparison.changes(), comparison.objects(), Map.of(), Set.of(), restart),
-                    before.deployedPorts(), awaited, awaited);
+            change(new Work(comparison.changes(), comparison.objects(), Map.of(), Set.of(), restart),
+                    before.deployedPorts());
         } catch (RefusedException refused) {
             if (restart) {
                 throw refused;
@@ -149,6 +184,8 @@ record Rollout(ServerDriver driver, PortWatch watch, RecordDirectory directory, 
             say("Going back with a restart");
             return restore(wayBack, begun, installed, true);
         }
+        // Any port may still show its refusal of the failed change.
+        return watch.await(awaited, awaited);
     }
 
     /** The console would miss a port that only the failed installation has brought. */

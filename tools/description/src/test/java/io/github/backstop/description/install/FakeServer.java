@@ -35,6 +35,8 @@ final class FakeServer implements ServerDriver, PortConsole {
     static final String UNLOADABLE = "unloadable";
     /** A value that a port does not accept. */
     static final String INVALID = "invalid";
+    /** Begins the content of an archive that has no bean for the port whose name follows. */
+    static final String WITHOUT = "without ";
     static final String APPLICATION = "application";
 
     /** As {@code kill -9}: nothing catches it. */
@@ -51,6 +53,8 @@ final class FakeServer implements ServerDriver, PortConsole {
     final Set<String> interrupted = new TreeSet<>();
     boolean running = true;
     boolean outage;
+    /** For how many further looks an interrupted port stays missing. */
+    int lag;
     int steps;
     int killAt = -1;
     int refuseAt = -1;
@@ -167,7 +171,8 @@ final class FakeServer implements ServerDriver, PortConsole {
             return;
         }
         objects.forEach((id, port) -> {
-            if (id.kind() == Kind.PORT && objects.containsKey(new Id(Kind.APPLICATION, port.get(APPLICATION)))) {
+            if (id.kind() == Kind.PORT && objects.containsKey(new Id(Kind.APPLICATION, port.get(APPLICATION)))
+                    && !contents.containsValue(WITHOUT + id.name())) {
                 inForce.putIfAbsent(id.name(), new TreeMap<>(port));
                 known.add(id.name());
             }
@@ -191,6 +196,10 @@ final class FakeServer implements ServerDriver, PortConsole {
         inForce.forEach((name, settings) -> states.put(name, settings.containsValue(INVALID)
                 ? new PortState(Health.REFUSED, "Refused") : outage ? new PortState(Health.UNSETTLED, "Recovering")
                 : new PortState(Health.GOOD, "Started")));
+        if (!interrupted.isEmpty() && lag > 0) {
+            lag--;
+            interrupted.forEach(name -> states.put(name, new PortState(Health.MISSING, "Missing")));
+        }
         return states;
     }
 

@@ -29,6 +29,7 @@ final class Team {
     final Map<Id, Map<String, String>> file = new LinkedHashMap<>();
     final Map<String, String> secrets = new TreeMap<>();
     final List<String> output = new ArrayList<>();
+    Duration waitForMissing = Duration.ZERO;
 
     private final Path directory;
 
@@ -82,7 +83,7 @@ final class Team {
         server.steps = 0;
         Installer installer = new Installer(server, server, new InstallOptions(options.contains("--dry-run"),
                 options.contains("--overwrite"), options.contains("--reset") ? Set.of(words[1]) : Set.of(),
-                options.contains("--change-subscription"), Duration.ZERO), output::add);
+                options.contains("--change-subscription"), Duration.ZERO, waitForMissing), output::add);
         if (options.contains("--previous")) {
             installer.installPrevious();
         } else {
@@ -103,9 +104,15 @@ final class Team {
                     content == null ? List.of()
                             : List.of(Files.writeString(directory.resolve(entry.getKey().name()), content))));
         }
-        return new Release(objects, file.keySet().stream().filter(id -> id.kind() == Kind.PORT).map(Id::name)
-                .collect(Collectors.toSet()), file.values().stream().map(one -> one.get("subscriptionName"))
+        return new Release(objects, portsWithABean(), file.values().stream().map(one -> one.get("subscriptionName"))
                 .filter(Objects::nonNull).map(name -> Subscription.of("", name, UnaryOperator.identity()))
                 .collect(Collectors.toSet()));
+    }
+
+    private Set<String> portsWithABean() {
+        return file.keySet().stream().filter(id -> id.kind() == Kind.PORT).map(Id::name).filter(name -> {
+            Map<String, String> archive = file.get(new Id(Kind.APPLICATION, port(name).get(FakeServer.APPLICATION)));
+            return archive != null && !archive.containsValue(FakeServer.WITHOUT + name);
+        }).collect(Collectors.toSet());
     }
 }
