@@ -50,14 +50,10 @@ final class PortDestinations {
         return new PortQueue(config.destination(), withoutReadAhead(queue), origin);
     }
 
-    /**
-     * IBM's client gives a factory's format only to the topics that a session creates. A topic without wildcards of
-     * that format keeps its own, because a change would replace its durable subscription.
-     */
+    /** IBM's client gives a factory's format only to the topics that a session creates. */
     private static void setWildcardFormat(MQTopic topic, ActivationConfig config) throws JMSException {
-        String name = topic.getBaseTopicName();
-        if (hasOption(config, "wildcardFormat", SubscriptionTerms.CHARACTERS)
-                && (name.contains("*") || name.contains("?"))) {
+        if (SubscriptionTerms.inheritsCharacterWildcards(topic.getBaseTopicName(),
+                config.connection().options().get("wildcardFormat"))) {
             topic.setWildcardFormat(WMQConstants.WMQ_WILDCARD_CHAR_ONLY);
         }
     }

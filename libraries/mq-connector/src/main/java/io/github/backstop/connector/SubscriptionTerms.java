@@ -18,6 +18,16 @@ public record SubscriptionTerms(String topic, String selector, String wildcardFo
         selector = selector == null || selector.isBlank() ? "" : selector;
     }
 
+    /**
+     * Returns whether a port gives its connection's format CHAR to this topic. A topic without wildcards of that format
+     * keeps its own, because a change would replace its durable subscription.
+     *
+     * @param connectionFormat null if the connection sets none
+     */
+    public static boolean inheritsCharacterWildcards(String topic, String connectionFormat) {
+        return CHARACTERS.equalsIgnoreCase(connectionFormat) && (topic.contains("*") || topic.contains("?"));
+    }
+
     /** Returns whether the terms are known to differ. */
     public boolean differFrom(SubscriptionTerms other) {
         return !selector.equals(other.selector) || differ(topic, other.topic)

@@ -136,11 +136,9 @@ public final class ProductionQueues {
         commands.subscription(name, terms);
     }
 
-    /** A port gives its connection's format only to a topic with such wildcards, and arbitraryProperties to any. */
     private static String wildcardFormat(String topic, Map<String, String> subscriber,
             Map<String, String> destination) {
-        boolean byConnection = topic.matches(".*[*?].*")
-                && SubscriptionTerms.CHARACTERS.equalsIgnoreCase(subscriber.get("wildcardFormat"));
+        boolean byConnection = SubscriptionTerms.inheritsCharacterWildcards(topic, subscriber.get("wildcardFormat"));
         return byConnection || setsCharacterWildcards(subscriber) || setsCharacterWildcards(destination)
                 ? SubscriptionTerms.CHARACTERS : SubscriptionTerms.LEVELS;
     }
