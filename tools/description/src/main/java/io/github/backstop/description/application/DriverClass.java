@@ -4,6 +4,9 @@ package io.github.backstop.description.application;
 import io.github.backstop.common.property.Spelling;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -11,7 +14,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.bcel.classfile.ClassFormatException;
 import org.apache.bcel.classfile.ClassParser;
@@ -23,6 +25,10 @@ public final class DriverClass {
     /** What the JDBC specification lists, and the URL. */
     private static final String STANDARD = "(?i)databaseName|dataSourceName|networkProtocol|password|portNumber"
             + "|roleName|serverName|user|loginTimeout|url";
+    private static final String OF_EACH_POOL = "user|password";
+    /** Those of Payara 6 that a description can spell. */
+    private static final String OF_PAYARAS_POOL = "(?i)userName|matchConnections|associateWithThread|maxCacheSize"
+            + "|lazyConnection(Association|Enlistment)|poolDataStructure|dataStructureParameters|poolWaitQueue";
     private static final Pattern SETTER = Pattern.compile("set(\\w+)\\(([ZBSIJFD]|Ljava/(lang/\\w+|util/Properties);)"
             + "\\).*");
 
@@ -62,19 +68,54 @@ public final class DriverClass {
         return setters.contains(property) || (!read && property.matches(STANDARD));
     }
 
-    /** Returns the name that was probably meant by one that the driver lacks. */
-    public Optional<String> meantBy(String property) {
-        return !read || isKnownToHave(property) ? Optional.empty() : Spelling.closest(property, setters)
-                .map(name -> Character.toLowerCase(name.charAt(0)) + name.substring(1));
+    /** Returns the servers on which nothing takes the property: neither the driver, the wrapper nor the pool. */
+    private Set<TargetServer> lacking(String property, boolean xa) {
+        Set<TargetServer> servers = EnumSet.noneOf(TargetServer.class);
+        if (read && !isKnownToHave(property)) {
+            TargetServer.ALL.stream().filter(server -> !takes(server, property, xa)).forEach(servers::add);
+        }
+        return servers;
     }
 
-    /** Returns a change for each property that the driver lacks, for the servers that then refuse its connections. */
+    private boolean takes(TargetServer server, String property, boolean xa) {
+        if (passesAllToTheDriver(server, xa)) {
+            return false;
+        }
+        boolean ofWrapper = xa && XaWrapper.of(className, server).isPresent() && property.equals("stateDirectory");
+        return ofWrapper || property.matches(OF_EACH_POOL)
+                || (server == TargetServer.PAYARA && property.matches(OF_PAYARAS_POOL));
+    }
+
+    private boolean passesAllToTheDriver(TargetServer server, boolean xa) {
+        return xa && XaWrapper.of(className, server).equals(Optional.of(XaWrapper.ANY));
+    }
+
+    /** Returns why one of these servers would ignore the property, or refuse each connection for it. */
+    public Optional<String> objection(String property, boolean xa, Set<TargetServer> servers) {
+        Set<TargetServer> lacking = lacking(property, xa);
+        if (Collections.disjoint(lacking, servers)) {
+            return Optional.empty();
+        }
+        String subject = "the driver has no property " + property;
+        if (property.matches(OF_PAYARAS_POOL) && !lacking.contains(TargetServer.PAYARA)) {
+            return Optional.of(subject + ", and only Payara takes it. Remove it, or name that server");
+        }
+        String hint = Spelling.hint(property,
+                setters.stream().map(name -> Character.toLowerCase(name.charAt(0)) + name.substring(1)).toList());
+        return Optional.of(subject + (hint.isEmpty() ? ". Remove it, or put it into the driver's URL" : hint));
+    }
+
+    /** Returns a change for each property that nothing takes, for the servers that then refuse its connections. */
     public List<Change> refusals(String jndiName, boolean xa, Set<String> properties, Path file) {
-        Set<TargetServer> refusing = TargetServer.ALL.stream().filter(server -> server == TargetServer.WILDFLY
-                || (xa && XaWrapper.of(className, server).equals(Optional.of(XaWrapper.ANY))))
-                .collect(Collectors.toSet());
-        return properties.stream().filter(name -> read && !isKnownToHave(name)).map(name -> new Change(refusing, file,
-                "gives " + jndiName + " the property " + name + ", which its driver lacks. Remove it").whenCalled())
-                .toList();
+        List<Change> refusals = new ArrayList<>();
+        for (String name : properties) {
+            Set<TargetServer> refusing = lacking(name, xa);
+            refusing.removeIf(server -> server != TargetServer.WILDFLY && !passesAllToTheDriver(server, xa));
+            if (!refusing.isEmpty()) {
+                refusals.add(new Change(refusing, file, "gives " + jndiName + " the property " + name
+                        + ", which its driver lacks. Remove it").whenCalled());
+            }
+        }
+        return refusals;
     }
 }

@@ -49,7 +49,7 @@ public final class PreparedRelease implements Closeable {
     }
 
     public Release of(DescriptionFile file, Secrets secrets) throws IOException, RefusedException {
-        Installation plan = Installations.of(file);
+        Installation plan = Installations.of(file, Set.of(kind.server()));
         Path archives = archivesOf(plan.namespace());
         refuseWhatCannotStart(plan);
         NativeFiles.copyDrivers(plan, directory);

@@ -49,7 +49,8 @@ public final class RenderCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         try {
-            return render(Installations.of(DescriptionFile.read(file)));
+            return render(Installations.of(DescriptionFile.read(file),
+                    server == null ? TargetServer.ALL : Set.of(server)));
         } catch (InvalidDescriptionException e) {
             error("BSTP2422E " + file + " cannot be used. Nothing is written. Correct these lines:");
             e.getMessage().lines().forEach(this::error);

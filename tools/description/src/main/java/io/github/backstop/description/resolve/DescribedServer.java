@@ -2,7 +2,6 @@
 package io.github.backstop.description.resolve;
 
 import io.github.backstop.description.application.Change;
-import io.github.backstop.description.application.DriverClass;
 import io.github.backstop.description.application.Namespace;
 import io.github.backstop.description.application.ServerRuntime;
 import io.github.backstop.description.archive.BeanBinding;
@@ -14,7 +13,6 @@ import io.github.backstop.description.plan.PortPlan;
 import io.github.backstop.description.verdict.ServerFacts;
 import java.nio.file.Path;
 import java.util.HashSet;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -83,14 +81,11 @@ final class DescribedServer implements ServerFacts {
     @Override
     public List<Change> driverRefusals(String jndiName) {
         DataSourcePlan source = resources.dataSources.get(jndiName);
-        DriverClass driver = resources.driver(source);
-        if (!driver.isRead() && !source.className().startsWith("io.github.backstop.")) {
+        if (!resources.driver(source).isRead() && !source.className().startsWith("io.github.backstop.")) {
             return List.of(new Change(file, "gives " + jndiName + " the class " + source.className() + ", which its "
                     + "drivers do not have in full. Correct it, or add the jar").onServer());
         }
-        Set<String> names = new LinkedHashSet<>(source.properties().keySet());
-        names.addAll(source.secrets().keySet());
-        return driver.refusals(jndiName, source.xa(), names, file);
+        return List.of(); // a property that nothing takes has been refused
     }
 
     @Override

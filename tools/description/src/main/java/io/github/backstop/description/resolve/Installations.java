@@ -2,6 +2,7 @@
 package io.github.backstop.description.resolve;
 
 import io.github.backstop.common.property.Spelling;
+import io.github.backstop.description.application.DriverClass;
 import io.github.backstop.description.application.JndiNames;
 import io.github.backstop.description.application.Namespace;
 import io.github.backstop.description.application.Origin;
@@ -14,6 +15,7 @@ import io.github.backstop.description.file.DescriptionFile;
 import io.github.backstop.description.file.InvalidDescriptionException;
 import io.github.backstop.description.file.Problem;
 import io.github.backstop.description.model.Bean;
+import io.github.backstop.description.model.DataSource;
 import io.github.backstop.description.model.Description;
 import io.github.backstop.description.model.Port;
 import io.github.backstop.description.plan.ApplicationPlan;
@@ -51,10 +53,17 @@ public final class Installations {
     /**
      * Scans the archives, and gives each application its verdicts.
      *
+     * @param servers those that must take each setting
      * @throws InvalidDescriptionException if the description does not fit its archives and drivers
      */
+    public static Installation of(DescriptionFile file, Set<TargetServer> servers) throws InvalidDescriptionException {
+        return new Installations(file.description().withFiles(path -> file.resolve(path).toString()))
+                .read(file, servers);
+    }
+
+    /** Does the same for all servers. */
     public static Installation of(DescriptionFile file) throws InvalidDescriptionException {
-        return new Installations(file.description().withFiles(path -> file.resolve(path).toString())).read(file);
+        return of(file, TargetServer.ALL);
     }
 
     /** Takes applications that a migration has scanned and judged, and the paths as they are. Refuses nothing. */
@@ -63,17 +72,13 @@ public final class Installations {
                 origin);
     }
 
-    private Installation read(DescriptionFile file) throws InvalidDescriptionException {
+    private Installation read(DescriptionFile file, Set<TargetServer> servers) throws InvalidDescriptionException {
         List<Problem> problems = new ArrayList<>();
         description.dataSources().forEach((name, source) -> source.drivers().stream()
                 .filter(driver -> !Files.isRegularFile(Path.of(driver))).forEach(driver -> problems.add(
                         file.problem("there is no file " + driver + ". Copy the driver there", "dataSources", name,
                                 "drivers"))));
-        // Liberty and Payara would ignore it, and connect with the driver's default.
-        description.dataSources().forEach((name, source) -> source.properties().keySet().forEach(property ->
-                resources.driver(resources.dataSources.get(name)).meantBy(property).ifPresent(meant -> problems.add(
-                        file.problem("the driver has no property " + property + " (did you mean " + meant + "?)",
-                                "dataSources", name, "properties", property)))));
+        description.dataSources().values().forEach(source -> problems.addAll(ofProperties(file, source, servers)));
         ArchiveScan scan = new ArchiveScan(file, file.entryValues(System.getenv()), resources, problems);
         List<ApplicationPlan> applications = description.applications().values().stream()
                 .flatMap(application -> scan.read(application).stream()).toList();
@@ -92,6 +97,17 @@ public final class Installations {
                 new DescribedServer(plan, resources, file.path()), file.path());
         return plan(plan.name(), plans, applications.stream().map(one -> verdicts.judged(one,
                 origin(ArchiveScan.origin(description.applications().get(one.name()))))).toList(), plan.origin());
+    }
+
+    /** Liberty and Payara would ignore a property that nothing takes, and connect with the driver's default. */
+    private List<Problem> ofProperties(DescriptionFile file, DataSource source, Set<TargetServer> servers) {
+        DriverClass driver = resources.driver(resources.dataSources.get(source.jndiName()));
+        List<Problem> problems = new ArrayList<>();
+        for (String property : source.properties().keySet()) {
+            driver.objection(property, source.xa(), servers).ifPresent(text ->
+                    problems.add(file.problem(text, "dataSources", source.jndiName(), "properties", property)));
+        }
+        return problems;
     }
 
     private String withoutPort(BeanBinding bean) {

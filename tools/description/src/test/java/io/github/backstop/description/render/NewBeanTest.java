@@ -16,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Objects;
 import java.util.stream.Stream;
+import org.apache.bcel.generic.ClassGen;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -133,16 +134,29 @@ class NewBeanTest {
                 .containsEntry("socketTimeout", seconds);
     }
 
-    @Test
-    void aMisspeltPropertyOfTheDriverIsRefusedButNotOneThatMayBeTheServers() throws IOException {
-        project.write("drivers/postgresql.jar", zip(SampleDriver.class));
-        String file = example.replace("org.postgresql.xa.PGXADataSource", SampleDriver.class.getName());
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            a.XA                             | novelty             | liberty | has no property novelty. Remove it
+            a.XA                             | databseName         | payara  | (did you mean databaseName?)
+            a.XA                             | stateDirectory      | liberty | has no property stateDirectory
+            org.postgresql.xa.PGXADataSource | stateDirectory      | liberty |
+            org.postgresql.xa.PGXADataSource | sslMood             | payara  | has no property sslMood
+            org.postgresql.xa.PGXADataSource | AssociateWithThread | payara  |
+            org.postgresql.xa.PGXADataSource | AssociateWithThread | liberty | only Payara takes it
+            a.XA                             | AssociateWithThread | payara  | has no property AssociateWithThread
+            """)
+    void aPropertyOfADataSourceIsRefusedUnlessItsDriverOrTheServerTakesIt(String driver, String property,
+            String server, String refusal) throws IOException {
+        project.write("drivers/postgresql.jar", zip(SampleDriver.class, driver.replace('.', '/') + ".class",
+                new ClassGen(driver, SampleDriver.class.getName(), "", 0, null).getJavaClass().getBytes()));
 
-        Run run = project.render(file.replace("databaseName", "databseName"));
+        Run run = project.render(example.replace("org.postgresql.xa.PGXADataSource", driver)
+                .replace("socketTimeout: 60", "socketTimeout: 60\n      " + property + ": 1"), "--server", server);
 
-        assertThat(run.exit()).isOne();
-        assertThat(run.err()).containsPattern("backstop.yaml:\\d+: .*databseName .did you mean databaseName");
-        assertThat(project.plan(file).dataSources().get(0).properties()).containsKeys("databaseName", "serverName");
+        assertThat(run.exit()).as(run.err()).isEqualTo(refusal == null ? 0 : 1);
+        if (refusal != null) {
+            assertThat(run.err()).contains(refusal).containsOnlyOnce("backstop.yaml:");
+        }
     }
 
     @ParameterizedTest

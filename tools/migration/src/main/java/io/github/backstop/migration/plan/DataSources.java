@@ -178,7 +178,8 @@ final class DataSources {
                 from.report(Finding.Kind.DRIVER_PROPERTY, "has the property " + name + (driver.isRead()
                         ? ", which its driver does not have" : ", and its driver could not be read to look for that")
                         + ". It is carried over, as it may secure the connection. Remove it unless it is the "
-                        + "driver's, or WildFly and Backstop's wrapper refuse every connection");
+                        + "driver's. Otherwise install refuses it, and WildFly and Backstop's wrapper refuse every "
+                        + "connection");
             }
         }
         if (!switchedOff.isEmpty()) {
