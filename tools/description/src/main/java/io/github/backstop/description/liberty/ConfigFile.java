@@ -84,7 +84,7 @@ final class ConfigFile {
     /** Liberty polls its files, so it must never see half of one. */
     void save() throws IOException {
         saved = text();
-        PrivateFiles.write(path, saved);
+        PrivateFiles.edit(path, saved);
     }
 
     private String text() throws IOException {

@@ -3,6 +3,7 @@ package io.github.backstop.description.liberty;
 
 import io.github.backstop.description.application.Origin.ConfigElement;
 import io.github.backstop.description.server.Change;
+import io.github.backstop.description.server.RefusedException;
 import io.github.backstop.description.server.ServerObject;
 import io.github.backstop.description.server.ServerObject.Kind;
 import io.github.backstop.description.write.XmlWriter;
@@ -12,6 +13,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.w3c.dom.Document;
@@ -34,23 +36,27 @@ final class ConfigurationEdit {
         found = new FoundObjects(configuration);
     }
 
-    void make(Change change) throws IOException {
+    void make(Change change) throws IOException, RefusedException {
         ServerObject object = change.object();
         List<Element> present = found.elements(object.id());
+        Optional<String> otherAdapter = found.otherAdapter(object.id());
+        if (otherAdapter.isPresent()) {
+            throw new RefusedException("Liberty has " + object.name() + " for another resource adapter, in an element "
+                    + "with " + otherAdapter.get() + ". Remove that element, or choose another name in the file.");
+        }
         if (change.isRemoval()) {
             remove(object, present);
+        } else if (!present.isEmpty()) {
+            // An object that is added because its file is missing has its element already.
+            ServerObject before = change.isAddition() ? found.object(object.id()) : change.before().orElseThrow();
+            if (object.kind() == Kind.FACTORY) {
+                changePool(before, object, present);
+            }
+            patch(present, own(before), own(object));
         } else if (change.isAddition()) {
-            // An object whose file has gone still has its element.
-            present.forEach(ConfigurationEdit::delete);
             for (ConfigElement element : LibertyElements.of(object)) {
                 add(element);
             }
-        } else if (!present.isEmpty()) {
-            ConfigElement before = own(change.before().orElseThrow());
-            if (object.kind() == Kind.FACTORY) {
-                changePool(change, present);
-            }
-            patch(present, before, own(object));
         }
     }
 
@@ -82,8 +88,8 @@ final class ConfigurationEdit {
     }
 
     /** A factory's pool is an element of its own, unless somebody has written it by hand. */
-    private void changePool(Change change, List<Element> factory) throws IOException {
-        List<ConfigElement> wanted = LibertyElements.of(change.object());
+    private void changePool(ServerObject before, ServerObject after, List<Element> factory) throws IOException {
+        List<ConfigElement> wanted = LibertyElements.of(after);
         List<Element> pool = found.nestedOrNamed(factory, "connectionManager");
         if (wanted.size() == 1) {
             return;
@@ -92,7 +98,6 @@ final class ConfigurationEdit {
             add(wanted.get(0));
             return;
         }
-        ServerObject before = change.before().orElseThrow();
         patch(pool, LibertyElements.element("connectionManager", LibertyElements.attributes(LibertyElements.ID,
                 before.property(LibertyElements.NAME), "maxPoolSize", before.property(LibertyElements.POOL_SIZE))),
                 wanted.get(0));

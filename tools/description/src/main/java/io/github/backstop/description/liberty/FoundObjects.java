@@ -32,6 +32,7 @@ final class FoundObjects {
     private static final Pattern APPLICATION = Pattern.compile("application|(ejb|web|enterprise)Application");
     private static final Pattern CONSOLE = Pattern.compile("backstop(-javax)?-(no-rar\\.ear|console\\.war)");
     private static final Set<String> TRIAL_BEANS = Set.of("sample.jar", "billing.jar");
+    private static final Set<Kind> OF_AN_ADAPTER = Set.of(Kind.FACTORY, Kind.DESTINATION, Kind.PORT, Kind.ACTIVATION);
     /** What the file can say of these elements. */
     private static final Map<String, Set<String>> SETTINGS = Map.of("executor", Set.of("coreThreads"), "transaction",
             Set.of("recoverOnStartup", "heuristicRetryInterval", "totalTranLifetimeTimeout"));
@@ -65,11 +66,12 @@ final class FoundObjects {
         List<ServerObject> objects = new ArrayList<>();
         for (Map.Entry<ServerObject.Id, List<Element>> entry : elements.entrySet()) {
             ServerObject.Id id = entry.getKey();
-            if (known.contains(id) || isOfBackstop(id, entry.getValue())) {
-                ServerObject object = ServerObject.of(id.kind(), id.name(), properties(id, entry.getValue()));
-                List<Path> files = places(object);
-                // A file that has gone leaves an object that cannot work.
-                if (files.stream().allMatch(Files::exists)) {
+            boolean counts = known.contains(id) || isOfBackstop(id, entry.getValue());
+            if (counts && otherAdapter(id).isEmpty()) {
+                ServerObject object = object(id);
+                List<Path> files = places(object).stream().map(place -> orShared(object, place)).toList();
+                // A file that has gone from the server's directory leaves an object that cannot work.
+                if (files.stream().filter(configuration::isOwn).allMatch(Files::exists)) {
                     objects.add(files.stream().allMatch(Files::isRegularFile) ? object.withFiles(files) : object);
                 }
             }
@@ -77,12 +79,34 @@ final class FoundObjects {
         return objects;
     }
 
+    /** Returns one that has elements, without its files. */
+    ServerObject object(ServerObject.Id id) throws IOException {
+        return ServerObject.of(id.kind(), id.name(), properties(id, elements(id)));
+    }
+
+    /** Returns the tag of the object's properties if that names another resource adapter. */
+    Optional<String> otherAdapter(ServerObject.Id id) {
+        String tag = propertiesTag(elements(id));
+        boolean isOther = OF_AN_ADAPTER.contains(id.kind()) && !tag.isEmpty() && !tag.startsWith(PROPERTIES);
+        return isOther ? Optional.of(tag) : Optional.empty();
+    }
+
+    /** Liberty looks for an application among those of all servers, if the server's own directory lacks it. */
+    private Path orShared(ServerObject object, Path place) {
+        if (Files.exists(place) || (object.kind() != Kind.APPLICATION && object.kind() != Kind.CONSOLE)) {
+            return place;
+        }
+        Path shared = configuration.path("${shared.app.dir}").resolve(configuration.resolve(object.property(LOCATION)));
+        return Files.exists(shared) ? shared : place;
+    }
+
     /** Returns where Liberty looks for the object's files. */
     List<Path> places(ServerObject object) {
         String location = object.property(LOCATION);
         return switch (object.kind()) {
             case ADAPTER -> List.of(configuration.path(location));
-            case CONSOLE, APPLICATION -> List.of(configuration.path("apps").resolve(configuration.resolve(location)));
+            case CONSOLE, APPLICATION ->
+                    List.of(configuration.path("apps").resolve(configuration.resolve(location)).normalize());
             case DATA_SOURCE -> LibertyElements.paths(object.property(LibertyElements.DRIVERS)).stream()
                     .map(configuration::path).toList();
             default -> List.of();

@@ -5,6 +5,7 @@ import io.github.backstop.description.server.Change;
 import io.github.backstop.description.server.PrivateFiles;
 import io.github.backstop.description.server.ServerObject;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,8 +16,14 @@ import java.util.stream.Stream;
 /** The system properties in the files from which Liberty takes its JVM's options. */
 final class JvmOptions {
     private final List<Path> files;
+    private final List<Path> shared;
+    /** Liberty reads this one only while there is no other. */
+    private final Path fallback;
 
-    JvmOptions(Path server) {
+    JvmOptions(Path installation, Path server) {
+        shared = List.of(server.getParent().resolveSibling("shared/jvm.options"),
+                installation.resolve("usr/shared/jvm.options"));
+        fallback = installation.resolve("etc/jvm.options");
         files = Stream.of("configDropins/defaults/jvm.options", "jvm.options", "configDropins/overrides/jvm.options")
                 .map(server::resolve).toList();
     }
@@ -46,6 +53,9 @@ final class JvmOptions {
     }
 
     void make(Change change) throws IOException {
+        if (Files.exists(fallback) && Stream.concat(shared.stream(), files.stream()).noneMatch(Files::exists)) {
+            PrivateFiles.copy(fallback, files.getFirst());
+        }
         for (Path file : files) {
             List<String> before = LibertyConfiguration.lines(file);
             List<String> lines = new ArrayList<>(before);

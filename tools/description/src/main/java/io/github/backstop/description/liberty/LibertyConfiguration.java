@@ -116,13 +116,18 @@ final class LibertyConfiguration {
         return directory.resolve(resolve(location)).normalize();
     }
 
+    /** Returns whether the path is known to be in this server's directory. */
+    boolean isOwn(Path path) {
+        return path.startsWith(directory) && !path.toString().contains("${");
+    }
+
     /** Returns the files with unsaved changes. Other servers may read one that is not in this server's directory. */
     List<ConfigFile> changedFiles() throws IOException, RefusedException {
         List<ConfigFile> changed = new ArrayList<>();
         for (ConfigFile file : files.values()) {
             if (file.isChanged()) {
                 changed.add(file);
-                if (!file.path().startsWith(directory)) {
+                if (!isOwn(file.path())) {
                     throw new RefusedException("The change concerns " + file.path() + ", which other servers may "
                             + "include too. Make it there yourself, or move those elements into " + directory + ".");
                 }

@@ -50,7 +50,7 @@ public final class LibertyDriver implements ServerDriver {
                     + directory + ".");
         }
         program = new LibertyProgram(directory, location.environment());
-        jvmOptions = new JvmOptions(directory);
+        jvmOptions = new JvmOptions(program.installation(), directory);
         LibertyConfiguration configuration = configuration();
         takesChanges = Stream.of("config", "applicationMonitor")
                 .allMatch(element -> configuration.setting(element, "updateTrigger", "polled").equals("polled"));
@@ -94,7 +94,7 @@ public final class LibertyDriver implements ServerDriver {
     @Override
     public Interruption interruption(Change change) {
         ServerObject object = change.object();
-        if (!takesChanges) {
+        if (!takesChanges || hidesASharedArchive(change)) {
             return Interruption.RESTART;
         }
         return switch (object.kind()) {
@@ -111,20 +111,28 @@ public final class LibertyDriver implements ServerDriver {
         };
     }
 
+    /** The new build goes into the server's own directory, and a running Liberty watches the file that it has. */
+    private boolean hidesASharedArchive(Change change) {
+        return change.filesChanged() && !change.properties().contains(LibertyElements.LOCATION)
+                && change.before().stream().flatMap(object -> object.files().stream())
+                        .anyMatch(file -> !file.startsWith(directory));
+    }
+
     @Override
     public void validate(Work work) throws IOException, RefusedException {
         VariablesFile.check(directory.resolve("server.env"), work.variables().keySet());
-        LibertyConfiguration configuration = edited(work.changes());
+        LibertyConfiguration configuration = edited(new Archives(configuration()).withOwnPlaces(work).changes());
         OperatorLogin.add(configuration, work);
         configuration.changedFiles();
     }
 
     @Override
     public void apply(Work work) throws IOException, InterruptedException, RefusedException {
+        Work placed = new Archives(configuration()).withOwnPlaces(work);
         if (work.restart()) {
-            applyAndRestart(work);
+            applyAndRestart(placed);
         } else {
-            applyWhileRunning(work);
+            applyWhileRunning(placed);
         }
     }
 
@@ -209,28 +217,7 @@ public final class LibertyDriver implements ServerDriver {
     }
 
     private void copyFiles(List<Change> changes) throws IOException, RefusedException {
-        FoundObjects found = new FoundObjects(configuration());
-        for (Change change : changes) {
-            ServerObject object = change.object();
-            boolean moves = change.properties().contains(LibertyElements.LOCATION)
-                    || change.properties().contains(LibertyElements.DRIVERS);
-            if (!change.isRemoval() && (change.filesChanged() || moves)) {
-                List<Path> places = found.places(object);
-                if (places.size() != object.files().size()) {
-                    throw new RefusedException("The jars of " + object.name() + " on the server are not those of the "
-                            + "file. Name them in the file, or use --reset " + object.name() + ".");
-                }
-                for (int i = 0; i < places.size(); i++) {
-                    copyIfOther(object.files().get(i), places.get(i));
-                }
-            }
-        }
-    }
-
-    private static void copyIfOther(Path file, Path place) throws IOException {
-        if (!Files.exists(place) || Files.mismatch(file, place) >= 0) {
-            PrivateFiles.copy(file, place);
-        }
+        new Archives(configuration()).copy(changes);
     }
 
     private Set<String> applications(List<ServerObject> objects) throws IOException, RefusedException {

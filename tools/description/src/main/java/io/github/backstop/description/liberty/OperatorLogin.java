@@ -40,7 +40,8 @@ final class OperatorLogin {
         ConfigurationEdit edit = new ConfigurationEdit(configuration);
         boolean newConsole = work.changes().stream()
                 .anyMatch(change -> change.isAddition() && change.object().kind() == Kind.CONSOLE);
-        if (newConsole && configuration.named("ssl").isEmpty()) {
+        boolean hasOwnTrust = !configuration.named("ssl").isEmpty() || !configuration.named("keyStore").isEmpty();
+        if (newConsole && !hasOwnTrust) {
             edit.add(TRUST);
         }
         if (work.variables().getOrDefault(Work.OPERATOR_PASSWORD, "").isEmpty()) {

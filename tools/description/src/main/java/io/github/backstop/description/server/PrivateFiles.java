@@ -7,10 +7,13 @@ import java.io.InputStream;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFileAttributeView;
+import java.nio.file.attribute.PosixFileAttributes;
 import java.nio.file.attribute.PosixFilePermissions;
 
 /** Writes files that only their owner can read, and that a kill leaves either as they were or complete. */
@@ -34,6 +37,22 @@ public final class PrivateFiles {
 
     public static void write(Path file, byte[] bytes) throws IOException {
         replace(file, new ByteArrayInputStream(bytes));
+    }
+
+    /** Keeps the group and the permissions of a file that exists, for one of the team's that gets no secret. */
+    public static void edit(Path file, String text) throws IOException {
+        if (!Files.exists(file)) {
+            write(file, text);
+            return;
+        }
+        PosixFileAttributes earlier = Files.readAttributes(file, PosixFileAttributes.class);
+        write(file, text);
+        try {
+            Files.getFileAttributeView(file, PosixFileAttributeView.class).setGroup(earlier.group());
+        } catch (FileSystemException notInThatGroup) {
+            return; // its permissions would go to another group
+        }
+        Files.setPosixFilePermissions(file, earlier.permissions());
     }
 
     public static void copy(Path from, Path to) throws IOException {

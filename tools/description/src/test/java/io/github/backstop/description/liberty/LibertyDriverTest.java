@@ -102,6 +102,7 @@ class LibertyDriverTest {
                 </server>""");
         PrivateFiles.write(server.resolve("configDropins/overrides/more.xml"),
                 "<server><adminObject id='p'><properties.backstop retryFor='2'/></adminObject></server>");
+        Files.setPosixFilePermissions(serverXml, PosixFilePermissions.fromString("rw-rw----"));
         List<ServerObject> before = driver().read(List.of());
         assertThat(before.get(1).properties()).isEqualTo(Map.of("retryFor", "2"));
 
@@ -111,6 +112,7 @@ class LibertyDriverTest {
         assertThat(driver().read(List.of())).containsExactly(FACTORY, PORT);
         assertThat(Files.readString(serverXml)).contains("<!-- ours -->", "id=\"backstopFactory\"",
                 "recoveryAuthDataRef=\"login\"", "maxIdleTime=\"5m\"");
+        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(serverXml))).isEqualTo("rw-rw----");
     }
 
     @Test
@@ -122,6 +124,112 @@ class LibertyDriverTest {
 
         assertThatThrownBy(() -> driver().validate(work(List.of(change), Map.of())))
                 .hasMessageContaining("which other servers may include too");
+    }
+
+    @Test
+    void anArchiveThatOtherServersMayUseIsNotOverwritten() throws Exception {
+        Path old = Files.writeString(home.resolve("backstop.rar"), "0.14.0");
+        Path newer = Files.writeString(home.resolve("newer.rar"), "0.15.0");
+        Files.writeString(server.resolve("server.env"), "BACKSTOP_HOME=" + home + "\n");
+        Files.writeString(server.resolve("server.xml"),
+                "<server><resourceAdapter id='backstop' location='${BACKSTOP_HOME}/backstop.rar'/></server>");
+        ServerObject found = driver().read(List.of()).getFirst();
+
+        apply(List.of(new Change(Optional.of(found), Optional.of(found.withFiles(List.of(old))), true)));
+        assertThat(driver().read(List.of())).as("the same archive stays where it is").containsExactly(found);
+
+        apply(List.of(new Change(Optional.of(found), Optional.of(found.withFiles(List.of(newer))), true)));
+        assertThat(old).hasContent("0.14.0");
+        assertThat(driver().read(List.of()).getFirst().files().getFirst()).startsWith(server).hasContent("0.15.0");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"/gone/deploy", "${SET_BY_THE_SERVICE}"})
+    void anAdapterWhoseArchiveIsNotFoundStillShowsItsSettings(String directory) throws Exception {
+        Files.writeString(server.resolve("server.xml"), """
+                <server><resourceAdapter id="backstop" location="%s/backstop.rar">
+                  <properties.backstop profile="production"/>
+                </resourceAdapter></server>""".formatted(directory));
+
+        assertThat(driver().read(List.of())).singleElement()
+                .satisfies(adapter -> assertThat(adapter.properties()).containsEntry("profile", "production"));
+    }
+
+    @Test
+    void anApplicationKeepsItsElementWhenItGetsItsArchive() throws Exception {
+        Path serverXml = Files.writeString(server.resolve("server.xml"), """
+                <server><application location="shop.ear" context-root="/buy">
+                  <application-bnd><security-role name="clerk"/></application-bnd>
+                </application></server>""");
+        ServerObject shop = ServerObject.of(Kind.APPLICATION, "shop.ear", Map.of("location", "shop.ear"))
+                .withFiles(List.of(home.resolve("start.log")));
+        assertThat(driver().read(List.of(shop))).isEmpty();
+
+        apply(List.of(addition(shop)));
+
+        assertThat(serverXml).content().contains("/buy", "clerk");
+        assertThat(driver().read(List.of(shop))).hasSize(1);
+    }
+
+    @Test
+    void anApplicationOfAllServersIsFoundAndGetsItsNewBuildAlone() throws Exception {
+        Path shared = home.resolve("usr/shared/apps/shop.ear");
+        PrivateFiles.write(shared, "build 1");
+        Files.writeString(server.resolve("server.xml"), "<server><application location='shop.ear'/></server>");
+        ServerObject shop = ServerObject.of(Kind.APPLICATION, "shop.ear", Map.of("location", "shop.ear"))
+                .withFiles(List.of(Files.writeString(home.resolve("new.ear"), "build 2")));
+        List<ServerObject> found = driver().read(List.of(shop));
+        assertThat(found).flatExtracting(ServerObject::files).containsExactly(shared);
+
+        apply(List.of(new Change(Optional.of(found.getFirst()), Optional.of(shop), true)));
+
+        assertThat(shared).hasContent("build 1");
+        assertThat(driver().read(List.of(shop)).getFirst().files().getFirst()).hasContent("build 2");
+    }
+
+    @Test
+    void anUnpackedApplicationIsRefusedBeforeTheServerIsTouched() throws Exception {
+        ServerObject shop = ServerObject.of(Kind.APPLICATION, "shop.ear", Map.of("location", "shop.ear"))
+                .withFiles(List.of(home.resolve("start.log")));
+        Work work = work(List.of(addition(shop)), Map.of());
+        driver().validate(work);
+
+        Files.createDirectories(server.resolve("apps/shop.ear"));
+        assertThatThrownBy(() -> driver().validate(work)).hasMessageContaining("is an unpacked archive");
+    }
+
+    @Test
+    void anObjectOfAnotherAdapterIsNotTakenForBackstops() throws Exception {
+        Files.writeString(server.resolve("server.xml"), """
+                <server><jmsQueue jndiName="jms/a"><properties.wmqJms baseQueueName="A"/></jmsQueue></server>""");
+        Map<String, String> properties = Map.of("type", "Queue", "baseQueueName", "A");
+        ServerObject queue = ServerObject.of(Kind.DESTINATION, "jms/a", properties);
+
+        assertThat(driver().read(List.of(queue))).isEmpty();
+        assertThatThrownBy(() -> driver().validate(work(List.of(addition(queue)), Map.of())))
+                .hasMessageContainingAll("jms/a", "properties.wmqJms");
+        driver().validate(work(List.of(addition(ServerObject.of(Kind.DESTINATION, "jms/b", properties))), Map.of()));
+    }
+
+    @Test
+    void theFirstSystemPropertyKeepsTheOptionsOfTheWholeInstallation() throws Exception {
+        PrivateFiles.write(home.resolve("etc/jvm.options"), "-Xmx4g\n");
+
+        apply(List.of(addition(setting("system property shop.mode", Map.of("value", "a")))));
+
+        assertThat(server.resolve("configDropins/defaults/jvm.options")).hasContent("-Xmx4g\n-Dshop.mode=a");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "<keyStore id='defaultKeyStore' location='ours.p12'/>"})
+    void onlyAServerWithoutAKeyStoreComesToTrustWhatTheJvmTrusts(String own) throws Exception {
+        Files.writeString(server.resolve("server.xml"), "<server>" + own + "</server>");
+
+        apply(List.of(addition(ServerObject.of(Kind.CONSOLE, "backstop", Map.of("location",
+                "${server.config.dir}/backstop-no-rar.ear")).withFiles(List.of(home.resolve("start.log"))))));
+
+        assertThat(Files.readString(server.resolve("configDropins/defaults/backstop.xml"))
+                .contains("trustDefaultCerts")).isEqualTo(own.isEmpty());
     }
 
     @Test
