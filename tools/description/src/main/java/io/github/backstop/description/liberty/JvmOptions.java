@@ -54,7 +54,7 @@ final class JvmOptions {
 
     void make(Change change) throws IOException {
         if (Files.exists(fallback) && Stream.concat(shared.stream(), files.stream()).noneMatch(Files::exists)) {
-            PrivateFiles.copy(fallback, files.getFirst());
+            PrivateFiles.copy(fallback, files.get(0));
         }
         for (Path file : files) {
             List<String> before = LibertyConfiguration.lines(file);

@@ -133,14 +133,14 @@ class LibertyDriverTest {
         Files.writeString(server.resolve("server.env"), "BACKSTOP_HOME=" + home + "\n");
         Files.writeString(server.resolve("server.xml"),
                 "<server><resourceAdapter id='backstop' location='${BACKSTOP_HOME}/backstop.rar'/></server>");
-        ServerObject found = driver().read(List.of()).getFirst();
+        ServerObject found = driver().read(List.of()).get(0);
 
         apply(List.of(new Change(Optional.of(found), Optional.of(found.withFiles(List.of(old))), true)));
         assertThat(driver().read(List.of())).as("the same archive stays where it is").containsExactly(found);
 
         apply(List.of(new Change(Optional.of(found), Optional.of(found.withFiles(List.of(newer))), true)));
         assertThat(old).hasContent("0.14.0");
-        assertThat(driver().read(List.of()).getFirst().files().getFirst()).startsWith(server).hasContent("0.15.0");
+        assertThat(driver().read(List.of()).get(0).files().get(0)).startsWith(server).hasContent("0.15.0");
     }
 
     @ParameterizedTest
@@ -181,10 +181,10 @@ class LibertyDriverTest {
         List<ServerObject> found = driver().read(List.of(shop));
         assertThat(found).flatExtracting(ServerObject::files).containsExactly(shared);
 
-        apply(List.of(new Change(Optional.of(found.getFirst()), Optional.of(shop), true)));
+        apply(List.of(new Change(Optional.of(found.get(0)), Optional.of(shop), true)));
 
         assertThat(shared).hasContent("build 1");
-        assertThat(driver().read(List.of(shop)).getFirst().files().getFirst()).hasContent("build 2");
+        assertThat(driver().read(List.of(shop)).get(0).files().get(0)).hasContent("build 2");
     }
 
     @Test
