@@ -21,28 +21,22 @@ import java.util.Optional;
  */
 final class JmsPassing {
     private final DelegateSource source;
+    private final ActivationSpec activationSpec;
     private final BeanProperties spec;
     private final FactoryCalls calls;
     private final Optional<String> own;
     private final boolean onQueue;
-    private final Optional<String> obstacle;
 
     /** @param spec with the bean's own selector */
     JmsPassing(DelegateSource source, ActivationSpec spec, PortWork work) {
         this.source = source;
+        activationSpec = spec;
         this.spec = new BeanProperties(spec, "");
         calls = new FactoryCalls(source.settings(), work);
         own = this.spec.find(AdapterProperties.MESSAGE_SELECTOR.name());
         // Another selector would delete a durable subscription, and an adapter may assume a topic if it has no type.
         onQueue = !source.isOnTopic(spec) && (!DelegateSource.isDurable(spec)
                 || this.spec.get(AdapterProperties.DESTINATION_TYPE.name()).endsWith("Queue"));
-        if (source.movesWhileBrowsing()) {
-            obstacle = Optional.of("the port has no MQ connection of its own (BSTP0343W)");
-        } else if (!this.spec.has(AdapterProperties.MESSAGE_SELECTOR.name())) {
-            obstacle = Optional.of("the adapter has no property messageSelector, by which they could pass");
-        } else {
-            obstacle = Optional.empty();
-        }
     }
 
     /** Lets the port look for such messages if it has to wait. JMS cannot browse a subscription. */
@@ -53,21 +47,24 @@ final class JmsPassing {
     }
 
     boolean canSelect() {
-        return onQueue && obstacle.isEmpty();
+        return onQueue && spec.has(AdapterProperties.MESSAGE_SELECTOR.name());
     }
 
     /** Restricts the specification to the messages that any of the selectors matches. Returns what undoes that. */
     Runnable select(List<String> selectors) {
-        return spec.replace(AdapterProperties.MESSAGE_SELECTOR.name(), ofBean(String.join(" OR ", selectors)));
+        String selector = ofBean(String.join(" OR ", selectors));
+        return source.provider() == Provider.IBM ? new IbmSpec(activationSpec).select(selector)
+                : spec.replace(AdapterProperties.MESSAGE_SELECTOR.name(), selector);
     }
 
     private String ofBean(String selector) {
         return own.map(beans -> "(" + beans + ") AND (" + selector + ")").orElse(selector);
     }
 
+    /** IBM's browser moves a message at BOTHRESH. That does no harm here, because the next retry would do so too. */
     private List<Expiring> expiringBefore(Instant time) {
-        if (obstacle.isPresent()) {
-            throw new MessageRefusedException(obstacle.get());
+        if (!canSelect()) {
+            throw new MessageRefusedException("the adapter has no property messageSelector, by which they could pass");
         }
         String selector = !source.provider().selectsByExpiration() ? own.orElse(null)
                 : ofBean("JMSExpiration > 0 AND JMSExpiration < " + time.toEpochMilli());

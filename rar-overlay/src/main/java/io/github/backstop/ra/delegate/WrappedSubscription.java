@@ -66,7 +66,7 @@ final class WrappedSubscription {
 
     private boolean isAnswered(IbmSpec spec, boolean adapterRetries) throws NoOwnConnectionException {
         try {
-            AdapterSubscription.requireNoLoss(spec.connection(), wanted, adapterRetries);
+            AdapterSubscription.requireNoLoss(spec.connectionForQuestion(), wanted, adapterRetries);
             return true;
         } catch (NoOwnConnectionException | LinkageError e) { // the archive may lack IBM's client
             if (e instanceof NoOwnConnectionException none && none.kind() == Kind.UNREACHABLE) {

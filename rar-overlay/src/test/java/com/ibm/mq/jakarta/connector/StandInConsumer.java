@@ -39,8 +39,9 @@ final class StandInConsumer {
         this.endpoint = endpoint;
         connection = connect(endpoint.spec);
         try {
-            if (endpoint.spec.getClientId() != null) {
-                connection.setClientID(endpoint.spec.getClientId());
+            String clientId = connectionProperties(endpoint.spec).getClientId();
+            if (clientId != null) {
+                connection.setClientID(clientId);
             }
             connection.setExceptionListener(failure -> {
                 if (isBrokenConnection(failure)) {
@@ -63,7 +64,17 @@ final class StandInConsumer {
         return connection.createConnectionConsumer(queue(spec), spec.getMessageSelector(), this::take, 1);
     }
 
-    static XAConnection connect(ActivationSpecImpl spec) throws JMSException {
+    private static ActivationSpecImpl connectionProperties(ActivationSpecImpl spec) throws JMSException {
+        String lookup = spec.getConnectionFactoryLookup();
+        try {
+            return lookup == null ? spec : InitialContext.<StandInFactory>doLookup(lookup).properties();
+        } catch (NamingException e) {
+            throw new JMSException("nothing is bound to " + lookup, null, e);
+        }
+    }
+
+    static XAConnection connect(ActivationSpecImpl ofBean) throws JMSException {
+        ActivationSpecImpl spec = connectionProperties(ofBean);
         MQXAConnectionFactory factory = new MQXAConnectionFactory();
         factory.setTransportType(WMQConstants.WMQ_CM_CLIENT);
         factory.setConnectionNameList(Objects.requireNonNullElse(spec.getConnectionNameList(),

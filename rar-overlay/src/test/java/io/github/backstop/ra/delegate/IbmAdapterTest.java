@@ -32,6 +32,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A port in front of the stand-in for IBM's adapter. */
@@ -168,6 +169,20 @@ class IbmAdapterTest {
             assertThat(new DelegateSource(ActivationConfig.of(spec, adapter), new BuiltDelegate(null, built)).queue())
                     .isEqualTo("queue:///IN");
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, true", "NO, YES", "true, true"})
+    void messagesThatThePortsSelectorLeavesOutStayOnTheQueue(String retention, String meanwhile) {
+        ActivationSpecImpl built = new ActivationSpecImpl();
+        built.setMessageRetention(retention);
+
+        Runnable restore = new IbmSpec(built).select("JMSMessageID = 'ID:01'");
+        assertThat(built.getMessageRetention()).isEqualTo(meanwhile);
+
+        restore.run();
+        assertThat(built.getMessageRetention()).isEqualTo(retention);
+        assertThat(built.getMessageSelector()).isNull();
     }
 
     @Test

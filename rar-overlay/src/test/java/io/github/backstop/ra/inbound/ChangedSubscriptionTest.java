@@ -8,6 +8,7 @@ import com.ibm.mq.MQException;
 import com.ibm.mq.MQQueueManager;
 import com.ibm.mq.constants.CMQC;
 import com.ibm.mq.jakarta.connector.ResourceAdapterImpl;
+import com.ibm.mq.jakarta.connector.StandInFactory;
 import io.github.backstop.connector.SubscriptionInquiry;
 import io.github.backstop.connector.SubscriptionInquiry.Answer;
 import io.github.backstop.connector.SubscriptionTerms;
@@ -20,6 +21,7 @@ import io.github.backstop.ra.mq.MqConnections;
 import io.github.backstop.ra.server.AdapterLog;
 import io.github.backstop.ra.server.Ports;
 import io.github.backstop.ra.server.TestBean;
+import io.github.backstop.ra.server.TestNaming;
 import io.github.backstop.ra.server.Wire;
 import jakarta.jms.Connection;
 import jakarta.jms.Session;
@@ -105,6 +107,24 @@ class ChangedSubscriptionTest {
 
         site.deactivateAll();
         assertThat(deploy(wrapped, NEW_SELECTOR).getState()).as("when nothing waits").isEqualTo("STARTED");
+    }
+
+    @Test
+    @Tag("adapter")
+    void alsoWhereAFactoryDefinesTheConnectionAndTheClientId(@TempDir Path otherState) throws Exception {
+        Map<String, String> wrapped = Map.of("delegateClass", ResourceAdapterImpl.class.getName(),
+                "delegateActivationProperties", "connectionFactoryLookup=jms/wmq", "clientId", "");
+        try (TestNaming naming = TestNaming.open()) {
+            naming.bind("jms/wmq", new StandInFactory(site.queueManager().port(), "warehouse"));
+            subscribeAndLeave(wrapped, FIVE);
+            site.adapter().setStateDirectory(otherState.toString());
+
+            assertThat(deploy(wrapped, NEW_SELECTOR).getReason()).contains("no selector", "delete 5 messages");
+            assertAllFiveArrive(wrapped);
+
+            site.deactivateAll();
+            assertThat(deploy(wrapped, NEW_SELECTOR).getState()).as("when nothing waits").isEqualTo("STARTED");
+        }
     }
 
     @Test
@@ -213,6 +233,25 @@ class ChangedSubscriptionTest {
 
             await().until(() -> port.getReason().contains("delete 5 messages"));
             assertAllFiveArrive(wrapped);
+            site.deactivateAll();
+        }
+    }
+
+    @Test
+    @Tag("adapter")
+    void ibmsAdapterWithStartUpRetriesGetsAnUnchangedBacklogAfterTheWait() throws Exception {
+        try (Wire wire = new Wire(site.queueManager().port())) {
+            Map<String, String> wrapped = Map.of("delegateClass", ResourceAdapterImpl.class.getName(), "hostName",
+                    "127.0.0.1", "port", String.valueOf(wire.port()), "recoveryRetries", "600");
+            subscribeAndLeave(wrapped, FIVE);
+            wire.refuse(true);
+
+            ListenerPortMXBean port = activate(wrapped, Map.of("delegateProperties", "startupRetryCount=1000"));
+            await().until(() -> port.getState().equals("RECOVERING"));
+            wire.refuse(false);
+
+            await().until(() -> port.getCommitted() == FIVE.length);
+            assertThat(bean.bodies()).containsExactly(FIVE);
             site.deactivateAll();
         }
     }

@@ -5,12 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.ibm.mq.constants.CMQC;
+import com.ibm.mq.jakarta.connector.StandInFactory;
 import io.github.backstop.port.management.ListenerPortMXBean;
 import io.github.backstop.qmgr.call.GetOptions;
 import io.github.backstop.qmgr.record.Verb;
 import io.github.backstop.ra.BackstopActivationSpec;
 import io.github.backstop.ra.server.Ports;
+import io.github.backstop.ra.server.TestNaming;
 import java.time.Duration;
+import java.util.Map;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -76,6 +79,31 @@ class ExpiringRequestsTest extends IbmSite {
             case "alias" -> spec -> spec.setQueueName("A");
             default -> spec -> { };
         });
+    }
+
+    @Tag("adapter")
+    @ParameterizedTest
+    @ValueSource(strings = {"connectionFactoryLookup=jms/wmq", "messageRetention=false"})
+    void behindIbmsAdapterWithoutAConnectionOfItsOwn(String property) throws Exception {
+        try (TestNaming naming = withFactory("SYSTEM.DEF.SVRCONN")) {
+            naming.bind("jms/wmq", new StandInFactory(site.queueManager().port(), null));
+            site.send("bad", "lasting");
+            site.sendTo("queue:///Q1" + TEN_MINUTES, "one", "two");
+            site.activate(PORT, bean, behind("habit=PATIENT").andThen(spec -> {
+                waitsLong(spec);
+                spec.giveAll(Map.of("delegateActivationProperties", property, "requeueConnectionFactory", "jms/mq",
+                        "backoutRequeueQueue", "BOQ"));
+            }));
+            await().until(() -> site.calls(Verb.MQGET).stream().filter(call -> call.failed()
+                    && (call.options() & CMQC.MQGMO_BROWSE_NEXT) != 0 && (call.options() & CMQC.MQGMO_WAIT) == 0)
+                    .count() > 2);
+            assertThat(service.processed).isEmpty();
+
+            site.time().skip(Duration.ofMinutes(6));
+
+            awaitProcessed("one", "two");
+            await().untilAsserted(() -> assertThat(site.bodies("Q1")).containsExactly("bad", "lasting"));
+        }
     }
 
     /** A z/OS shared queue without INDXTYPE(MSGID) refuses each get by MsgId. */

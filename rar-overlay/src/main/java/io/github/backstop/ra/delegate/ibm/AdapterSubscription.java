@@ -4,6 +4,7 @@ package io.github.backstop.ra.delegate.ibm;
 import com.ibm.mq.MQException;
 import com.ibm.mq.jakarta.jms.MQTopic;
 import io.github.backstop.common.property.InvalidPropertyException;
+import io.github.backstop.connector.ConnectionProperties;
 import io.github.backstop.connector.SubscriptionTerms;
 import io.github.backstop.ra.delegate.ibm.NoOwnConnectionException.Kind;
 import io.github.backstop.ra.inbound.BacklogGuard;
@@ -34,8 +35,8 @@ public final class AdapterSubscription {
             SubscriptionTerms terms = new SubscriptionTerms(
                     topic.isEmpty() ? "" : ((MQTopic) MqConnections.topic(topic)).getBaseTopicName(),
                     wanted.terms().selector(), wanted.terms().wildcardFormat());
-            BacklogGuard.requireAnswer(
-                    new WantedSubscription(wanted.clientId(), wanted.name(), wanted.shared(), terms), connections);
+            String clientId = connection.getOrDefault(ConnectionProperties.CLIENT_ID.name(), wanted.clientId());
+            BacklogGuard.requireAnswer(new WantedSubscription(clientId, wanted.name(), wanted.shared(), terms), connections);
         } catch (JMSException | MQException e) {
             // Only the adapter's failure tells an outage from settings that the port cannot copy.
             MqFailure failure = MqFailure.of(e);

@@ -26,6 +26,7 @@ public class ActivationSpecImpl implements ActivationSpec {
     private String messageSelector;
     private int startTimeout = 10_000;
     private String clientId;
+    private String connectionFactoryLookup;
     private String subscriptionName;
     private String subscriptionDurability = "NonDurable";
 
@@ -179,6 +180,14 @@ public class ActivationSpecImpl implements ActivationSpec {
 
     public void setClientId(String value) {
         clientId = value;
+    }
+
+    public String getConnectionFactoryLookup() {
+        return connectionFactoryLookup;
+    }
+
+    public void setConnectionFactoryLookup(String value) {
+        connectionFactoryLookup = value;
     }
 
     public String getSubscriptionName() {
