@@ -70,8 +70,7 @@ class PageForecastTest extends WatchedOrders {
             assertThat(port.getDelivered()).isEqualTo(Long.parseLong(deliveries));
         }
         assertThat(port.getState()).isEqualTo(itsPort.equals("stops") && stays ? "STOPPED" : "STARTED");
-        awaitPage("<dt>Reached BOTHRESH</dt><dd>" + depth("BOQ") + "<");
-        assertThat(port.getMoved()).isZero();
+        await().until(() -> port.getMoved() == depth("BOQ"));
     }
 
     @Tag("console")
@@ -98,7 +97,7 @@ class PageForecastTest extends WatchedOrders {
     void withoutItsBackoutQueueTheMessageIsDeadLettered() throws Exception {
         queueManager.mqsc("DEFINE QLOCAL(DLQ)\nALTER QMGR DEADQ(DLQ)");
         send("poison", "poison");
-        start("BOTHRESH(1) BOQNAME(NONE)", "maximumRetries=5");
+        start("BOTHRESH(1) BOQNAME(NONE)", "maximumRetries=5 engine=IBM");
 
         awaitPage("dead-lettered to DLQ after 1 delivery (BOTHRESH)", "<dt>Reached BOTHRESH</dt><dd>2<");
         await().until(() -> depth("DLQ") == 2);
@@ -106,8 +105,22 @@ class PageForecastTest extends WatchedOrders {
 
     @Tag("slow")
     @Test
-    void anAlteredQueueShowsBothValuesUntilTheyAreApplied() throws Exception {
+    void anAlteredQueueShowsBothValuesUntilAMessageFails() throws Exception {
         start("BOTHRESH(2)", "maximumRetries=5");
+        queueManager.mqsc("ALTER QLOCAL(ORDERS) BOTHRESH(4)");
+        awaitPage("<dd>4, was 2<", "The port takes the new values when a message fails.");
+
+        send("poison");
+
+        await().until(() -> depth("BOQ") == 1);
+        assertThat(port.getDelivered()).isEqualTo(4);
+        awaitPage("<dt>BOTHRESH</dt><dd>4<");
+    }
+
+    @Tag("slow")
+    @Test
+    void withIbmsEngineItShowsThemUntilTheyAreApplied() throws Exception {
+        start("BOTHRESH(2)", "maximumRetries=5 engine=IBM");
         send("poison");
         await().until(() -> depth("BOQ") == 1);
         queueManager.mqsc("ALTER QLOCAL(ORDERS) BOTHRESH(4)");

@@ -133,6 +133,14 @@ public final class Activation {
         port.consumer.ifCurrent(whole, port.consumer::reopen);
     }
 
+    /** The queue's attributes have changed since this life read them. The port lets nothing in, and opens anew. */
+    public void queueAltered() {
+        port.consumer.ifCurrent(whole, () -> {
+            port.consumer.askAnew();
+            port.consumer.reopen();
+        });
+    }
+
     /** Returns whether the port waits for its deliveries in order to apply settings, so that a batch should end. */
     public boolean isDraining() {
         return port.guarded.read(port.consumer::isHeld);

@@ -324,7 +324,7 @@ final class MarkingFinder implements Finder, MarkedQueue<MessageReference, Excep
     }
 
     private boolean mayReachThreshold(MessageReference message) {
-        boolean sessionsChoose = !hasDelay() && loop.settings().maximumSessions() > 1 && loop.direct().isEnabled();
+        boolean sessionsChoose = !hasDelay() && loop.direct().isEnabled();
         int count = message.backoutCount();
         return sessionsChoose && count > 0 && count < loop.source().queue().origin().knownThreshold();
     }

@@ -71,8 +71,12 @@ final class ReceivingFinder implements Finder, Fetch {
             sweep.findSubscriptionQueue(session);
             return sweep.selectorFor(id, access.byId());
         });
+        if (failed.isPresent()) {
+            return failed;
+        }
         // nobody else can back out a message of an exclusive queue
-        return failed.or(() -> sweep.dueLook(idle && !access.exclusive()));
+        return sweep.dueLook(idle && !access.exclusive())
+                .filter(selector -> !loop.requeue().moveSelectedBeforeClient(selector));
     }
 
     /** A message comes only if BOTHRESH was raised or another message has the same id. It is delivered as usual. */

@@ -37,12 +37,12 @@ import java.util.function.Supplier;
  * so each message that is left on the queue after a pass is examined once. An unreadable one is offered to a session,
  * whose get applies the selector.
  *
- * <p>The browser moves a message that it meets at BOTHRESH, and ends silently if no queue takes it. A leftover at the
- * threshold is therefore offered to a session too, whose get reports that. Browsing it without the selector would move
- * another consumer's message.
+ * <p>The browser would move a message that it meets at BOTHRESH, so it leaves those out if it can. A leftover at the
+ * threshold is offered to the port's mover or a session instead. Browsing it without the selector would move another
+ * consumer's message.
  *
  * <p>If failed messages wait, the JMS browser shows only new ones, or it would read all that wait in each pass. So it
- * does with several sessions and a BOTHRESH, or it would move a message that one of them has just rolled back.
+ * does with several sessions and a BOTHRESH, where each rollback would begin a new pass.
  * {@link Arrivals} then shows each backed-out message once, and the get that follows its delay applies the selector.
  * Where sessions can receive directly, its sweep replaces the examination of each leftover.
  */
@@ -90,11 +90,12 @@ final class SelectingBrowser {
         lookup = new JmsLookup(loop.connection().createSession(false, Session.AUTO_ACKNOWLEDGE),
                 loop.source().queue().queue());
         unwanted = loop.settings().messageRetention() ? null : new UnwantedMessages(loop, marks, lookup, selectors);
-        passSelector = arrivals == null ? loop.source().selector() : JmsLookup.below(1, loop.source().selector());
+        int limit = arrivals == null ? avoidedThreshold(loop) : 1;
+        passSelector = limit == 0 ? loop.source().selector() : JmsLookup.below(limit, loop.source().selector());
         try {
             beginPass();
         } catch (JMSException e) {
-            if (arrivals == null || !JmsLookup.isRefusal(e)) {
+            if (limit == 0 || !JmsLookup.isRefusal(e)) {
                 throw e;
             }
             passSelector = loop.source().selector();
@@ -104,11 +105,12 @@ final class SelectingBrowser {
     }
 
     private static boolean showsOnlyNew(DeliveryLoop loop) throws JMSException {
-        if (loop.mode().delaysMessages()) {
-            return true;
-        }
-        return loop.settings().maximumSessions() > 1 && loop.source().queue().origin().knownThreshold() > 0
-                && !MigrationMode.isOn(loop.connection());
+        return loop.mode().delaysMessages() || (loop.settings().maximumSessions() > 1 && avoidedThreshold(loop) > 0);
+    }
+
+    /** Returns BOTHRESH, or 0 if the browser cannot leave out the messages that have reached it. */
+    private static int avoidedThreshold(DeliveryLoop loop) throws JMSException {
+        return MigrationMode.isOn(loop.connection()) ? 0 : loop.source().queue().origin().knownThreshold();
     }
 
     /** Returns the next selected message, marked, or null after at most about that long. */

@@ -111,6 +111,15 @@ public interface Requeue extends AutoCloseable {
      */
     default void moveWaitingBeforeClient(String selector) { }
 
+    /**
+     * As {@link #moveBeforeClient}, for the messages at BOTHRESH that a get with this selector would meet.
+     *
+     * @return whether none is left for that get
+     */
+    default boolean moveSelectedBeforeClient(String selector) {
+        return false;
+    }
+
     /** Returns whether the latest move was of a message with this id. */
     default boolean hasJustMoved(String messageId) {
         return false;

@@ -65,6 +65,8 @@ public enum AdapterMessage {
             + "another queue, or it can stop the port. Fix: %s"),
     NO_PLACE("BSTP0155W", "port %s: neither a backout queue nor a dead-letter queue is named. A persistent message "
             + "that fails %s will stop the port. Run ALTER QLOCAL('%s') BOQNAME(...), or ALTER QMGR DEADQ(...)"),
+    QUEUE_ALTERED("BSTP0405I", "port %s: BOTHRESH or BOQNAME of queue %s has changed. The port opens its consumer "
+            + "anew, so that the new values apply"),
     PLACES_NOT_CHECKED("BSTP0156I", "port %s: where messages that fail too often go was not checked, as queue %s could "
             + "not be asked: %s; if that was refused (2035), give the user +inq on it"),
     QUEUE_IN_DOUBT("BSTP0157I", "port %s: queue %s could not be identified: %s; it counts as the same as those of "

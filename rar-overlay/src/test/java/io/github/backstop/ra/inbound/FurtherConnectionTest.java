@@ -123,7 +123,7 @@ class FurtherConnectionTest {
             spec.setMaximumRetries("5");
             spec.setRecoveryRetries("1");
             spec.setMaximumSessions(sessions);
-            spec.setEngine(sessions.equals("1") ? null : "IBM");
+            spec.setEngine("IBM");
             spec.setOutageDetection(outageDetection);
         });
         limitChannel(2);

@@ -83,12 +83,13 @@ class IndirectLoginTest extends RefusingSite {
         site.server().offer(TestRegistry.CLOSED);
         site.queueManager().mqsc("ALTER QMODEL(SYSTEM.DURABLE.MODEL.QUEUE) BOTHRESH(1) BOQNAME(BOQ)");
         List<ListenerPortMXBean> ports = new ArrayList<>();
+        boolean clientMoves = !topic || !sessions.equals("1");
         try (AdapterLog log = new AdapterLog()) {
             for (String name : NAMES) {
                 site.queueManager().mqsc("DEFINE QLOCAL(" + name + ") BOTHRESH(1) BOQNAME(BOQ)");
                 Consumer<BackstopActivationSpec> values = spec -> {
                     spec.setMaximumSessions(sessions);
-                    spec.setEngine(sessions.equals("1") ? null : "IBM");
+                    spec.setEngine(clientMoves ? "IBM" : null);
                     spec.setMaximumRetries("5");
                     spec.setRecoveryRetries("1000");
                 };
@@ -96,8 +97,8 @@ class IndirectLoginTest extends RefusingSite {
                         ? Site.subscription(name, Site.durable(channel + name, name, values))
                         : values.andThen(spec -> spec.setQueueName(name))));
             }
-            // IBM's consumer logs in again for a later move, but the mover of a port with one session does not
-            if (!sessions.equals("1")) {
+            // IBM's consumer logs in again for a later move, but the port's mover does not
+            if (clientMoves) {
                 sendToEach(topic, "an earlier one");
                 await().until(() -> site.depth("BOQ") == NAMES.size());
             }
@@ -122,7 +123,7 @@ class IndirectLoginTest extends RefusingSite {
         ports.get(0).stop();
         await().until(() -> ports.get(0).getState().equals("STOPPED"));
         ports.get(0).start();
-        await().until(() -> site.depth("BOQ") == NAMES.size() * (sessions.equals("1") ? 1 : 2));
+        await().until(() -> site.depth("BOQ") == NAMES.size() * (clientMoves ? 2 : 1));
     }
 
     @Test

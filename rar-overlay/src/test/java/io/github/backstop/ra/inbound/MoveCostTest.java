@@ -4,6 +4,7 @@ package io.github.backstop.ra.inbound;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.ibm.mq.constants.CMQC;
 import io.github.backstop.port.management.ListenerPortMXBean;
 import io.github.backstop.qmgr.record.RecordedCall;
 import io.github.backstop.qmgr.record.Recorder;
@@ -84,7 +85,7 @@ class MoveCostTest {
     }
 
     @Test
-    void aLoneMessageWithDefaultSettingsOnlyOpensAndClosesItsQueues() throws Exception {
+    void aLoneMessageWithDefaultSettingsCostsItsHandlesAndOneInquiry() throws Exception {
         moveRun(Consumers.ASF, null);
         awaitClosedHandles();
         Recorder recorder = site.queueManager().recorder();
@@ -99,7 +100,8 @@ class MoveCostTest {
                 .collect(Collectors.toSet());
         assertThat(sender).as("a connection and its session").hasSize(2);
         assertThat(calls).filteredOn(call -> !sender.contains(call.connection()) && call.verb() != Verb.DELIVER)
-                .hasSizeLessThanOrEqualTo(25).noneMatch(call -> call.verb() == Verb.MQINQ);
+                .filteredOn(call -> call.reason() != CMQC.MQRC_NO_MSG_AVAILABLE).hasSizeLessThanOrEqualTo(28)
+                .filteredOn(call -> call.verb() == Verb.MQINQ).hasSizeLessThanOrEqualTo(1);
     }
 
     private void awaitClosedHandles() {

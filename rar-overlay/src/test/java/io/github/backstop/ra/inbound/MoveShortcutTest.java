@@ -18,13 +18,16 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** With engine=AUTO the port may move before IBM's client does. Only the number of calls may show it. */
+/**
+ * With engine=AUTO the port may move before IBM's client does. Only the number of calls may show it. On an exclusive
+ * queue, such a port keeps IBM's consumer.
+ */
 @Tag("client")
 class MoveShortcutTest {
     private final Site site = new Site("""
             DEFINE QLOCAL(BOQ)
             DEFINE QLOCAL(OTHER)
-            DEFINE QLOCAL(Q1) BOTHRESH(2) BOQNAME(BOQ)""");
+            DEFINE QLOCAL(Q1) BOTHRESH(2) BOQNAME(BOQ) DEFSOPT(EXCL)""");
     private final TestBean bean = TestBean.transacted("bean", (message, transaction) -> {
         throw new IllegalStateException("sold out");
     });
@@ -83,10 +86,9 @@ class MoveShortcutTest {
         assertThat(site.bodies("OTHER")).containsExactly("bad");
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"IBM", "AUTO"})
-    void aLaterChangeWaitsForTheNextStart(String engine) throws Exception {
-        start(engine);
+    @Test
+    void withIbmsEngineALaterChangeWaitsForTheNextStart() throws Exception {
+        start("IBM");
         fail("before");
         site.queueManager().mqsc("ALTER QLOCAL(Q1) BOTHRESH(4) BOQNAME(OTHER)");
 
@@ -110,6 +112,7 @@ class MoveShortcutTest {
 
     @Test
     void oneInquiryServesAStart() throws Exception {
+        site.queueManager().mqsc("ALTER QLOCAL(Q1) DEFSOPT(SHARED)");
         site.adapter().setQueueWatchInterval("0");
         ListenerPortMXBean port = site.start("port", bean, spec -> {
             spec.setMaximumMessages("10");

@@ -69,7 +69,7 @@ class RefusedLoginFilterTest extends RefusingSite {
     private ListenerPortMXBean start(String name, TestBean bean, String sessions) throws ResourceException {
         return site.start(name, bean, spec -> {
             spec.setMaximumSessions(sessions);
-            spec.setEngine(sessions.equals("1") ? null : "IBM");
+            spec.setEngine("IBM");
             spec.setMaximumRetries("5");
             spec.setRecoveryInterval("3600"); // a new secret must not wait for it
             spec.setDirectReceive("false"); // so that IBM's consumer finds every message

@@ -158,12 +158,11 @@ class RequeueTest {
         assertThat(port.getEngineReason()).isEqualTo("engine=BACKSTOP (activation spec)");
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"IBM", "BACKSTOP"})
-    void aThresholdThatIsAlteredCountsFromTheNextStartOnWhoeverMoves(String engine) throws Exception {
+    @Test
+    void forIbmsClientAThresholdThatIsAlteredCountsFromTheNextStartOn() throws Exception {
         site = new Site("DEFINE QLOCAL(BOQ)\nDEFINE QLOCAL(Q1) BOTHRESH(2) BOQNAME(BOQ)");
         TestBean bean = bean(true);
-        ListenerPortMXBean port = start(bean, "engine", engine, "threshold", "-1", "queue", "");
+        ListenerPortMXBean port = start(bean, "engine", "IBM", "threshold", "-1", "queue", "");
         site.send("poison 1");
         awaitMoved(1);
 

@@ -28,8 +28,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** With several sessions, a move at BOTHRESH keeps the headers and folders that IBM's consumer would drop. */
+/** With several sessions on a queue, a move at BOTHRESH keeps the headers and folders that IBM's client would drop. */
 @Tag("client")
 class SeveralSessionsMovesTest extends MoverFixture {
     private static final int POISON = 3;
@@ -76,12 +77,13 @@ class SeveralSessionsMovesTest extends MoverFixture {
 
     /** As after a failure on another server. With SHARECNV(0) the client moves it, but does not rewrite it. */
     @ParameterizedTest
-    @CsvSource({"DEFAULT, 10", "SELECTOR, 10", "SELECTOR, 0"})
+    @CsvSource({"DEFAULT, 10, 5", "SELECTOR, 10, 5", "SELECTOR, 0, 5", "DEFAULT, 10, 1", "SELECTOR, 10, 1",
+        "NON_ASF, 10, 1", "NON_ASF, 10, 5"})
     @Tag("adapter")
-    void alsoOneThatReachesTheThresholdElsewhere(Setup setup, int sharing) throws Exception {
+    void alsoOneThatReachesTheThresholdElsewhere(Setup setup, int sharing, String sessions) throws Exception {
         site.queueManager().mqsc("ALTER CHANNEL(SYSTEM.DEF.SVRCONN) CHLTYPE(SVRCONN) SHARECNV(" + sharing + ")");
         MQQueueManager other = takeElsewhere(marked(WHOLE, POISON));
-        start(setup.values);
+        start(setup.values.andThen(spec -> spec.setMaximumSessions(sessions)));
 
         other.backout();
         other.disconnect();
@@ -102,6 +104,38 @@ class SeveralSessionsMovesTest extends MoverFixture {
         start(setup.values);
 
         assertOnlyWholeOnes(1);
+    }
+
+    @Test
+    @Tag("adapter")
+    void alsoBeforeAStartWithOutageDetection() throws Exception {
+        MQQueueManager other = takeElsewhere(marked(WHOLE, POISON));
+        other.backout();
+        other.accessQueue("Q1", CMQC.MQOO_INPUT_SHARED).get(new MQMessage(), inSyncpoint());
+        other.backout();
+        other.disconnect();
+        put("Q1", marked(Original.text("urgent"), GOOD).with(fields -> fields.priority = 9));
+        site.queueManager().mqsc("ALTER QLOCAL(Q1) BOTHRESH(2) DEFSOPT(EXCL)");
+
+        start(spec -> spec.giveAll(Map.of("outageDetection", "true", "maximumSessions", "1")));
+
+        assertOnlyWholeOnes(1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "absent IS NULL"})
+    @Tag("adapter")
+    void alsoOnTwoServersWithOneSessionEach(String selector) throws Exception {
+        site.queueManager().mqsc("ALTER QLOCAL(Q1) BOTHRESH(2)");
+        for (String name : List.of("one", "other")) {
+            site.start(name, TestBean.transacted(name, (message, transaction) -> transaction.setRollbackOnly()),
+                    spec -> spec.giveAll(Map.of("maximumRetries", "-1", "messageSelector", selector)));
+        }
+
+        for (int sent = 1; sent <= 10; sent++) {
+            put("Q1", marked(WHOLE, POISON));
+            assertOnlyWholeOnes(sent);
+        }
     }
 
     @Test
@@ -135,7 +169,7 @@ class SeveralSessionsMovesTest extends MoverFixture {
     }
 
     @ParameterizedTest
-    @CsvSource({"BOTHRESH(3), 3, , , true", "BOTHRESH(3), 3, , 2, true", "BOTHRESH(3), 1, , , false",
+    @CsvSource({"BOTHRESH(3), 3, , , true", "BOTHRESH(3), 3, , 2, true", "BOTHRESH(3), 1, , , true",
         "BOTHRESH(0), 3, , , false", "BOTHRESH(3), 3, IBM, , false", "BOTHRESH(3) DEFSOPT(EXCL), 3, , , false",
         "BOTHRESH(3), 3, , 4, false", "BOTHRESH(3), 3, , 0, false"})
     void backstopsConsumerIsChosenOnlyWhereItComesFirst(String attributes, String sessions, String engine,
@@ -191,10 +225,14 @@ class SeveralSessionsMovesTest extends MoverFixture {
         site.queueManager().mqsc("ALTER QLOCAL(Q1) BOTHRESH(1)");
         put("Q1", message);
         MQQueueManager other = new MqConnections(ConnectionSettings.of(site.adapter(), null)).baseConnection();
+        other.accessQueue("Q1", CMQC.MQOO_INPUT_SHARED).get(new MQMessage(), inSyncpoint());
+        return other;
+    }
+
+    private static MQGetMessageOptions inSyncpoint() {
         MQGetMessageOptions options = new MQGetMessageOptions();
         options.options = CMQC.MQGMO_SYNCPOINT;
-        other.accessQueue("Q1", CMQC.MQOO_INPUT_SHARED).get(new MQMessage(), options);
-        return other;
+        return options;
     }
 
     private void assertOnlyWholeOnes(int count) {

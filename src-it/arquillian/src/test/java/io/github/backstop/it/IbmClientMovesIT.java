@@ -8,13 +8,14 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** IBM MQ with thresholds and backout queues of the queues: IBM's client moves what has failed too often. */
+/** IBM MQ with thresholds and backout queues of the queues, and engine=IBM: IBM's client moves what has failed. */
 @Tag("adapter")
 class IbmClientMovesIT extends IbmMqIT {
 
     @Override
     Site install(List<PortSpec> ports) {
-        return MqSite.installWithTheQueuesThresholds(ports);
+        return MqSite.installWithTheQueuesThresholds(
+                ports.stream().map(port -> port.with("engine", "IBM")).toList());
     }
 
     @Override

@@ -201,7 +201,7 @@ public final class PortProperties {
                     + "IBM's client and consumer, with BOTHRESH and BOQNAME. BACKSTOP: the port, with Backstop's "
                     + "consumer. AUTO: like IBM, but the port moves if it has a threshold, a backout queue or a "
                     + "retryFor of its own. AUTO is like BACKSTOP if messages pass one that waits, with "
-                    + "messageRetention=false, and with several sessions on a queue with a BOTHRESH.")
+                    + "messageRetention=false, and on a queue with a BOTHRESH.")
             .withInteraction("With AUTO and retryFor, a port that keeps the order uses IBM's consumer for deliveries "
                     + "with XA, and so does a subscriber. With a wrapped adapter or nonASFTimeout, this selects only "
                     + "who moves. IBM's client always acts on BOTHRESH, so set BOTHRESH(0) if the port should move "

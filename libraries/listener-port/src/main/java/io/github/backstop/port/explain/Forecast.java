@@ -4,6 +4,7 @@ package io.github.backstop.port.explain;
 import io.github.backstop.port.state.StoppedBy;
 import io.github.backstop.port.verdict.DeliveryDecision;
 import io.github.backstop.port.verdict.DeliveryOutcome;
+import io.github.backstop.port.verdict.EngineChoice;
 import io.github.backstop.port.verdict.PoisonPolicy;
 import io.github.backstop.port.verdict.RequeueDecision;
 import io.github.backstop.port.verdict.RequeueRule;
@@ -129,8 +130,12 @@ public final class Forecast extends Outlook {
 
     /** Either may be the first where both would; both lead to the same queue, unless a warning says so. */
     Ending moved(int count, boolean atStart) {
-        return port.isPoison(count) ? endings.moved(port, count, atStart, "the port")
-                : endings.moved(client, count, atStart, "IBM's client");
+        if (port.isPoison(count)) {
+            return endings.moved(port, count, atStart, "the port");
+        }
+        boolean replaced = situation.isMqQueue() && !situation.isNonAsf()
+                && EngineChoice.replacesClient(settings, client);
+        return endings.moved(client, count, atStart, replaced ? "the port" : "IBM's client");
     }
 
     boolean stops(int count) {

@@ -6,7 +6,7 @@ import io.github.backstop.port.verdict.RequeueRule;
 import java.util.Optional;
 
 /**
- * What a port with {@code engine=AUTO} and several sessions has found when it chose its consumer.
+ * What a port with {@code engine=AUTO} has found when it chose its consumer.
  *
  * @param queueManager tells the members of a group apart
  * @param rule         BOTHRESH and BOQNAME; empty if they are unknown, or only IBM's consumer fits the queue

@@ -30,20 +30,19 @@ public record EngineChoice(RequeueEngine engine, boolean consuming, String reaso
         if (queues.stream().noneMatch(queue -> replacesClient(settings, queue))) {
             return of(settings);
         }
-        return new EngineChoice(RequeueEngine.BACKSTOP, true, "engine=AUTO, and the port has "
-                + settings.describe(PortProperties.MAXIMUM_SESSIONS) + " on a queue with a BOTHRESH, at which IBM's "
-                + "consumer would drop other senders' headers");
+        return new EngineChoice(RequeueEngine.BACKSTOP, true, "engine=AUTO, and the queue has a BOTHRESH, at which "
+                + "IBM's consumer would drop other senders' headers");
     }
 
     /** Returns whether the queue's BOTHRESH decides which consumer a port with these settings gets. */
     public static boolean dependsOnQueue(PortSettings settings) {
-        return settings.engine() == RequeueEngine.AUTO && settings.maximumSessions() > 1
-                && needsOwnConsumer(settings).isEmpty();
+        return settings.engine() == RequeueEngine.AUTO && needsOwnConsumer(settings).isEmpty();
     }
 
     /**
-     * Returns whether the port takes its own consumer on this queue. With a free session, IBM's sees a message as soon
-     * as it is rolled back, and moves it before the port can. A port that is to move later or never leaves it to that.
+     * Returns whether the port takes its own consumer on this queue. With a free session, on this server or another,
+     * IBM's sees a message as soon as it is rolled back, and moves it before the port can. A port that is to move later
+     * or never leaves it to that.
      */
     public static boolean replacesClient(PortSettings settings, RequeueRule queue) {
         int threshold = RequeueRule.of(settings, queue).threshold();

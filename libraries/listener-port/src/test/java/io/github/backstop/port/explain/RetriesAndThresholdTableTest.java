@@ -73,7 +73,7 @@ class RetriesAndThresholdTableTest {
                 step -> assertThat(step).contains("delivered once"),
                 step -> assertThat(step).contains("one delivery more", "until the BackoutCount is 3"),
                 step -> assertThat(step).isEqualTo("An operator starts the port."),
-                step -> assertThat(step).contains("threshold of 3", "IBM's client", "before the bean sees it again",
+                step -> assertThat(step).contains("threshold of 3", "so the port", "before the bean sees it again",
                         "backout queue ORDERS.BOQ"));
     }
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.runtime.jmx;
 
+import io.github.backstop.port.config.RequeueEngine;
 import io.github.backstop.port.explain.Explanation;
 import io.github.backstop.port.explain.SituationProperties;
 import io.github.backstop.port.management.OpenForecast;
@@ -45,11 +46,12 @@ record PortForecast(PortValues values, Map<String, String> surroundings) {
     }
 
     private String change(PortMode mode, RequeueRule before, RequeueRule now) {
-        // The port's put-backs keep a count only below the threshold that it knows.
-        boolean early = mode.isTimed() && now.threshold() > 0 && !before.isPoison(now.threshold());
-        return "The queue has " + mqsc(now) + ", but had " + mqsc(before) + " when the port connected. Until it "
-                + "reconnects, " + (early ? "IBM's client may move a message at BOTHRESH, before its retry time is up."
-                        : "the old values may still apply: " + explain(Optional.of(before)).outcome());
+        String change = "The queue has " + mqsc(now) + ", but had " + mqsc(before) + " when the port connected. ";
+        if (mode.settings().engine() != RequeueEngine.IBM) {
+            return change + "The port takes the new values when a message fails.";
+        }
+        return change + "Until it reconnects, the old values may still apply: "
+                + explain(Optional.of(before)).outcome();
     }
 
     private static String mqsc(RequeueRule rule) {
