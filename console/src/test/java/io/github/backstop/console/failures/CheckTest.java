@@ -235,9 +235,9 @@ class CheckTest extends Incident {
             spec.setInitialState("STOPPED");
         });
 
-        String remedy = "ALTER CHANNEL('SYSTEM.DEF.SVRCONN') CHLTYPE(SVRCONN) MAXINST(23)";
+        String remedy = "ALTER CHANNEL('SYSTEM.DEF.SVRCONN') CHLTYPE(SVRCONN) MAXINST(24)";
         assertThat(check().text()).containsOnlyOnce("WARNING CHANNEL_TOO_SMALL, channel SYSTEM.DEF.SVRCONN at ")
-                .contains("2 ports need up to 23 channel instances", "has MAXINST(20)", remedy);
+                .contains("2 ports need up to 24 channel instances", "has MAXINST(20)", remedy);
 
         queueManager.mqsc(remedy);
         assertThat(rules()).doesNotContain("CHANNEL_TOO_SMALL");

@@ -20,8 +20,8 @@ final class IbmSpec {
     private static final Set<String> LOGIN =
             Set.of(ConnectionProperties.USER_NAME.name(), ConnectionProperties.PASSWORD.name());
     /** As IBM's manual spells them for a connection factory. */
-    private static final Map<String, String> IN_FACTORIES =
-            Map.of(ConnectionProperties.CLIENT_ID.name(), "clientID", ConnectionProperties.USER_NAME.name(), "username");
+    private static final Map<String, String> IN_FACTORIES = Map.of(ConnectionProperties.CLIENT_ID.name(), "clientID",
+            ConnectionProperties.USER_NAME.name(), "username");
 
     private final BeanProperties properties;
 

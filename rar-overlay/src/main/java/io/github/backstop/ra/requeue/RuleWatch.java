@@ -60,7 +60,8 @@ final class RuleWatch {
             }
         } catch (MQException e) {
             MqFailure failure = MqFailure.of(e);
-            ended = !failure.isChannelFull() && !failure.isPassing(); // each refusal would be in the queue manager's log
+            // The queue manager would log each further refusal.
+            ended = !failure.isChannelFull() && !failure.isPassing();
             AdapterMessage.PROVIDER_ERROR.debug(source.port(), failure.text());
         }
     }

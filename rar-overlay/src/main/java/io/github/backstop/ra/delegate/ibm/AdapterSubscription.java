@@ -36,7 +36,8 @@ public final class AdapterSubscription {
                     topic.isEmpty() ? "" : ((MQTopic) MqConnections.topic(topic)).getBaseTopicName(),
                     wanted.terms().selector(), wanted.terms().wildcardFormat());
             String clientId = connection.getOrDefault(ConnectionProperties.CLIENT_ID.name(), wanted.clientId());
-            BacklogGuard.requireAnswer(new WantedSubscription(clientId, wanted.name(), wanted.shared(), terms), connections);
+            BacklogGuard.requireAnswer(
+                    new WantedSubscription(clientId, wanted.name(), wanted.shared(), terms), connections);
         } catch (JMSException | MQException e) {
             // Only the adapter's failure tells an outage from settings that the port cannot copy.
             MqFailure failure = MqFailure.of(e);
