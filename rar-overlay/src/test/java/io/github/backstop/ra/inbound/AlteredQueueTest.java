@@ -86,6 +86,23 @@ class AlteredQueueTest extends MoverFixture {
         assertThat(on("BOQ")).isEmpty();
     }
 
+    /** BOTHRESH(1) rules retries out, and the message can no longer be got. */
+    @Test
+    @Tag("adapter")
+    void aMessageThatWasBeingRetriedIsMovedWholeIfTheProfileGivesWay() throws Exception {
+        ListenerPortMXBean port = start(Map.of("profile", "production", "keepOrder", "false"));
+        put("Q1", WHOLE);
+        await().until(() -> port.getRolledBack() > 0);
+        port.stop("test");
+        Ports.awaitState("port", "STOPPED");
+
+        alter("BOTHRESH(1)");
+        port.start("test");
+
+        assertWholeOn("BOQ");
+        await().until(() -> port.getMoved() == 1);
+    }
+
     @Test
     @Tag("adapter")
     void aPortThatMustKeepTheOrderRefusesTheThresholdAndKeepsItsMessage() throws Exception {
