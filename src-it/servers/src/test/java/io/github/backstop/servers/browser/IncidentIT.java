@@ -132,7 +132,7 @@ class IncidentIT {
 
         assertThat(browser.clicks() - before).isLessThanOrEqualTo(4);
         visit("port?name=LP.PAYMENTS");
-        browser.awaitText(".numbers", "(CURDEPTH)\n0", "Delivered\n500", "Committed\n500", "Reached BOTHRESH\n0");
+        browser.awaitText(".numbers", "(CURDEPTH)\n0", "Delivered\n500", "Committed\n500", "Moved by the port\n0");
         assertThat(incident.booked()).containsExactlyInAnyOrderElementsOf(Incident.ordersWith("customer"));
         assertThat(List.of(depth("PAYMENTS"), depth("PAYMENTS.BOQ"))).containsExactly(0, 2500);
     }
