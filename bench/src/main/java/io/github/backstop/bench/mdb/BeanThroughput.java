@@ -11,7 +11,7 @@ import java.util.List;
 public final class BeanThroughput implements Benchmark {
 
     private static final String PARTS = "beans,workloads,sessions,latency,idle";
-    private static final List<String> ON_OWN_SERVERS = List.of("idle", "earlier", "earlier-poison");
+    private static final List<String> ON_OWN_SERVERS = List.of("idle", "earlier", "earlier-poison", "earlier-one");
 
     @Override
     public Section run(Setting setting) throws IOException {
@@ -34,6 +34,9 @@ public final class BeanThroughput implements Benchmark {
             if (parts.contains("earlier-poison")) {
                 EarlierRelease.POISON.run(setting, section);
             }
+            if (parts.contains("earlier-one")) {
+                EarlierRelease.ONE_SESSION.run(setting, section);
+            }
             if (parts.contains("idle")) {
                 IdlePorts.run(setting, section);
             }
@@ -55,7 +58,8 @@ public final class BeanThroughput implements Benchmark {
             case "allocation" -> new AllocationCost();
             case "latency" -> new PutLatency();
             default -> throw new IllegalArgumentException("bench.parts has '" + part + "'; choose from " + PARTS
-                    + ", or retries, flow, flow-mixed, allocation, earlier, earlier-poison or production alone");
+                    + ", or retries, flow, flow-mixed, allocation, earlier, earlier-poison, earlier-one or production "
+                    + "alone");
         };
     }
 

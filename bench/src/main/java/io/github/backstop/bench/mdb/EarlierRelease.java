@@ -26,6 +26,7 @@ record EarlierRelease(Receiver port, boolean poison, int perSecond) {
 
     static final EarlierRelease PRODUCTION = new EarlierRelease(Receiver.Kind.PRODUCTION.with(30), false, 3_000);
     static final EarlierRelease POISON = new EarlierRelease(Receiver.Kind.DEFAULT.with(10), true, 1_000);
+    static final EarlierRelease ONE_SESSION = new EarlierRelease(Receiver.Kind.DEFAULT.with(1), false, 100);
 
     private static final List<String> NAMES = List.of("this version", "the earlier release");
     private static final Map<MeteredBean.Action, String> POISON_TITLES = Map.of(
