@@ -198,7 +198,8 @@ class FollowedAdviceTest extends WatchedOrders {
             ''                              | 2035 | PUT,PASSALL on backout queue BOQ
             """)
     void ibmsClientStopsOverARefusedMove(String fault, int reason, String advice) throws Exception {
-        queueManager.mqsc("ALTER QLOCAL(ORDERS) BOTHRESH(2)\nALTER QMGR DEADQ(' ')\n" + fault);
+        // On an exclusive queue, the port keeps IBM's consumer.
+        queueManager.mqsc("ALTER QLOCAL(ORDERS) BOTHRESH(2) DEFSOPT(EXCL)\nALTER QMGR DEADQ(' ')\n" + fault);
         if (reason == CMQC.MQRC_NOT_AUTHORIZED) {
             queueManager.faults().fail(Verb.MQOPEN, "BOQ", reason);
         }

@@ -59,6 +59,7 @@ class WholeHistoryTest extends OperatedPort {
         if (queue.equals("DLQ")) {
             queueManager.mqsc("ALTER QLOCAL(ORDERS) BOQNAME(' ')");
         }
+        queueManager.mqsc("ALTER QLOCAL(ORDERS) DEFSOPT(EXCL)"); // so that engine=AUTO keeps IBM's consumer too
         activate("ORDERS", spec -> {
             spec.setMaximumRetries("-1");
             spec.setEngine(engine);
