@@ -28,6 +28,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** With several sessions on a queue, a move at BOTHRESH keeps the headers and folders that IBM's client would drop. */
@@ -104,6 +105,22 @@ class SeveralSessionsMovesTest extends MoverFixture {
         start(setup.values);
 
         assertOnlyWholeOnes(1);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"DEFAULT", "SELECTOR", "NON_ASF"})
+    @Tag("adapter")
+    void oneThatFailsElsewhereAfterBothreshWasRaisedIsDelivered(Setup setup) throws Exception {
+        MQQueueManager other = takeElsewhere(marked(WHOLE, GOOD));
+        ListenerPortMXBean port = start(setup.values);
+        await().until(() -> !port.isStarting());
+        site.queueManager().mqsc("ALTER QLOCAL(Q1) BOTHRESH(5)");
+
+        other.backout();
+        other.disconnect();
+
+        await().until(() -> port.getCommitted() == 1 || site.depth("BOQ") == 1);
+        assertThat(on("BOQ")).isEmpty();
     }
 
     @Test
