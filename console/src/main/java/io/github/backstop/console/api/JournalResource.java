@@ -13,6 +13,7 @@ import io.github.backstop.fleet.journal.HistoryQuery;
 import io.github.backstop.fleet.journal.Journal;
 import io.github.backstop.fleet.journal.JournalEntry;
 import io.github.backstop.fleet.journal.JournalStatus;
+import io.github.backstop.fleet.journal.ReportedMove;
 import io.github.backstop.fleet.member.Fleet;
 import io.github.backstop.fleet.member.PortErasure;
 import io.github.backstop.fleet.ports.PortRefusedException;
@@ -26,6 +27,8 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.MediaType;
+import java.io.IOException;
+import java.io.InputStream;
 import java.time.Instant;
 import java.util.List;
 import java.util.NoSuchElementException;
@@ -33,7 +36,11 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.enums.SchemaType;
+import org.eclipse.microprofile.openapi.annotations.media.Content;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
+import org.eclipse.microprofile.openapi.annotations.parameters.RequestBody;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 
 /** The lasting history of failures, port events and operator actions. */
@@ -100,6 +107,18 @@ public class JournalResource {
             throw new NoSuchElementException("the journal has no failure, move or event of message " + id);
         }
         return new Message(done);
+    }
+
+    @POST
+    @Path("report-moves")
+    @Operation(summary = "Add what backstop dlq has moved or deleted to the histories of the messages that had failed.")
+    @RequestBody(description = "At most 1 MB: " + MoveReport.FORM + ".",
+            content = @Content(mediaType = MediaType.APPLICATION_JSON, schema = @Schema(type = SchemaType.ARRAY)))
+    public Message reportMoves(InputStream body) throws IOException {
+        Requester requester = ConsoleApi.requester(request);
+        requester.requireOperator("report moves");
+        List<ReportedMove> moves = MoveReport.read(body);
+        return new Message("Recorded " + journal.reported(requester.name(), moves) + " of " + moves.size() + " moves.");
     }
 
     @GET

@@ -42,6 +42,7 @@ record Route(String name, String method, String template) {
                     http.parameter("id", "m1");
             case "eraseHistory" -> http.parameter("id", "ID:4711");
             case "editAndResend" -> http.parameter("id", "m1").header("Content-Type", "text/plain").content("Hi");
+            case "reportMoves" -> http.header("Content-Type", "application/json").content("[]");
             default -> http;
         };
     }

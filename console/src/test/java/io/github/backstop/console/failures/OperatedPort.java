@@ -22,6 +22,7 @@ import java.io.StringReader;
 import java.io.UncheckedIOException;
 import java.net.ConnectException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -89,7 +90,7 @@ abstract class OperatedPort extends Incident {
                 .map(message -> "ID:" + HexFormat.of().formatHex(message.descriptor().messageId())).toList();
     }
 
-    /** Does what {@code backstop dlq move} does, which tells no console. */
+    /** Does what {@code backstop dlq move} does without a login to the console. */
     void moveUnseen(String from, String to) throws Exception {
         MQQueueManager manager = new MqConnector(Map.of("connectionNameList",
                 "127.0.0.1(" + queueManager.port() + ")")).baseConnection();
@@ -108,6 +109,20 @@ abstract class OperatedPort extends Incident {
 
     JsonObject get(String target) {
         return Json.createReader(new StringReader(console.send(Http.get("/api", target)).body.toString())).readObject();
+    }
+
+    void awaitStory(String id, String... patterns) {
+        await().untilAsserted(() -> assertThat(story("messageId=" + id)).zipSatisfy(List.of(patterns),
+                (line, pattern) -> assertThat(line).matches(pattern)));
+    }
+
+    /** Returns the kind and the text of each entry, the oldest first. */
+    List<String> story(String filter) {
+        List<String> lines = new ArrayList<>();
+        get("/history?" + filter).getJsonArray("entries").getValuesAs(JsonObject.class)
+                .forEach(entry -> lines.add(entry.getString("kind") + " " + entry.getString("text")));
+        Collections.reverse(lines);
+        return lines;
     }
 
     /** Returns where the message's history says that it is. */

@@ -10,12 +10,10 @@ import io.github.backstop.console.testing.Http;
 import io.github.backstop.console.testing.Pages;
 import io.github.backstop.fleet.queues.Action;
 import io.github.backstop.ra.server.Ports;
-import jakarta.json.JsonObject;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -328,19 +326,5 @@ class WholeHistoryTest extends OperatedPort {
         port.stop();
         Ports.awaitState("LP.ORDERS", "STOPPED");
         return network.roundTrips() - before;
-    }
-
-    private void awaitStory(String id, String... patterns) {
-        await().untilAsserted(() -> assertThat(story("messageId=" + id)).zipSatisfy(List.of(patterns),
-                (line, pattern) -> assertThat(line).matches(pattern)));
-    }
-
-    /** Returns the kind and the text of each entry, the oldest first. */
-    private List<String> story(String filter) {
-        List<String> lines = new ArrayList<>();
-        get("/history?" + filter).getJsonArray("entries").getValuesAs(JsonObject.class)
-                .forEach(entry -> lines.add(entry.getString("kind") + " " + entry.getString("text")));
-        Collections.reverse(lines);
-        return lines;
     }
 }

@@ -7,9 +7,9 @@ import io.github.backstop.dlq.rules.Action;
 import io.github.backstop.dlq.rules.Attempt;
 import io.github.backstop.dlq.rules.ControlData;
 import io.github.backstop.dlq.rules.RulesTable;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /**
@@ -27,7 +27,7 @@ public final class DeadLetterHandler {
     private final RulesTable table;
     private final Consumer<String> report;
     private final Standing standing;
-    private BiConsumer<String, String> departures = (messageId, text) -> { };
+    private Consumer<Departure> departures = departure -> { };
     private boolean batches;
     private volatile boolean cancelled;
     private int taken;
@@ -53,8 +53,7 @@ public final class DeadLetterHandler {
         this.report = report;
     }
 
-    /** The listener gets the id of each message that leaves the queue, and words for where it went. */
-    public void tellDepartures(BiConsumer<String, String> listener) {
+    public void tellDepartures(Consumer<Departure> listener) {
         departures = listener;
     }
 
@@ -155,13 +154,14 @@ public final class DeadLetterHandler {
         }
         Attempt attempt = table.next(letter.facts(), standing.of(key));
         if (!ignores(letter, key, attempt)) {
+            Instant began = Instant.now();
             letters.schedule(table.action(attempt), letter, () -> cancelled,
-                    outcome -> goOn(letter, key, attempt, outcome, letters));
+                    outcome -> goOn(letter, key, attempt, outcome, letters, began));
         }
     }
 
     /** Tries the next rules, for as long as the message is refused. */
-    private void goOn(Letter letter, String key, Attempt first, Outcome ofFirst, DeadLetterQueue letters)
+    private void goOn(Letter letter, String key, Attempt first, Outcome ofFirst, DeadLetterQueue letters, Instant began)
             throws MQException {
         Attempt attempt = first;
         Outcome outcome = ofFirst;
@@ -191,7 +191,8 @@ public final class DeadLetterHandler {
                     table.action(attempt), outcome.where());
             String done = table.action(attempt).puts() ? "sent from " + queue + " to " + outcome.where()
                     : "discarded from " + queue;
-            departures.accept(letter.messageId(), done + " by the rule in line " + line(attempt));
+            departures.accept(
+                    new Departure(letter.messageId(), began, done + " by the rule in line " + line(attempt), ""));
         }
     }
 

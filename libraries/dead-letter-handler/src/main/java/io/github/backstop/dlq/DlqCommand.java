@@ -3,6 +3,7 @@ package io.github.backstop.dlq;
 
 import io.github.backstop.formats.internal.BuildVersion;
 import java.util.concurrent.Callable;
+import java.util.function.Supplier;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -18,6 +19,17 @@ import picocli.CommandLine.Spec;
 public final class DlqCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec;
+
+    private final Supplier<Departures> departures;
+
+    /** @param departures is asked once by a command that takes messages off a queue */
+    public DlqCommand(Supplier<Departures> departures) {
+        this.departures = departures;
+    }
+
+    Departures departures() {
+        return departures.get();
+    }
 
     @Override
     public Integer call() {

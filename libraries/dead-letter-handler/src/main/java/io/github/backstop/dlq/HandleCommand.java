@@ -11,8 +11,6 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.Map;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import org.json.JSONObject;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -23,8 +21,6 @@ import picocli.CommandLine.Parameters;
 @Command(name = "handle", description = {"Process a dead-letter queue with a runmqdlq rules table.",
     "Runs until the table's WAIT ends it, or until Ctrl-C."})
 final class HandleCommand extends MqCommand {
-    private static final int SHUTDOWN_SECONDS = 10;
-
     @Parameters(index = "0", arity = "0..1", paramLabel = "QUEUE",
             description = "Default: INPUTQ of the table, or the queue manager's DEADQ.")
     private String queue = "";
@@ -65,9 +61,9 @@ final class HandleCommand extends MqCommand {
         PrintStream log = json ? terminal.err() : terminal.out();
         DeadLetterHandler handler = new DeadLetterHandler(manager, input, table, log::println);
         handler.allowBatches(batch.given);
-        CountDownLatch ended = new CountDownLatch(1);
-        Runtime.getRuntime().addShutdownHook(new Thread(() -> finishMessage(handler, ended), "dead-letter shutdown"));
-        try {
+        Shutdown shutdown = new Shutdown(handler::cancel);
+        try (Departures departures = departures()) {
+            handler.tellDepartures(departures::add);
             HandlerResult result = handler.run();
             if (json) {
                 terminal.out().println(new JSONObject().put("queue", input).put("removed", result.taken())
@@ -75,16 +71,7 @@ final class HandleCommand extends MqCommand {
             }
             return CommandResult.DONE;
         } finally {
-            ended.countDown();
-        }
-    }
-
-    private static void finishMessage(DeadLetterHandler handler, CountDownLatch ended) {
-        handler.cancel();
-        try {
-            ended.await(SHUTDOWN_SECONDS, TimeUnit.SECONDS);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
+            shutdown.release();
         }
     }
 }

@@ -15,6 +15,8 @@ public enum HandlerMessage {
     LEFT("BSTP0605I", "message %s (%s, meant for %s): %s; it stays on the queue"),
     NO_HEADER("BSTP0606W", "message %s: it does not begin with an MQDLH. No rule applies, and it stays on the queue. "
             + "Move or delete it with backstop dlq, and check whether a BOQNAME names this queue"),
+    NOT_REPORTED("BSTP0608W", "history: %s The work on the queue goes on, but the messages' histories lack it. Check "
+            + "BACKSTOP_URL, and either BACKSTOP_USER with BACKSTOP_PASSWORD_FILE, or BACKSTOP_TOKEN_FILE"),
     USAGE("BSTP0610E", "%s"),
     RULES_REFUSED("BSTP0611E", "rules: %s. No rule is applied. Correct the table"),
     NO_DEAD_LETTER_QUEUE("BSTP0613E", "queue manager %s: it has no dead-letter queue (DEADQ). Nothing was done. Name a "

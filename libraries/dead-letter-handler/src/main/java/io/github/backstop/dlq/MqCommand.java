@@ -11,12 +11,16 @@ import java.util.Map;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.ParentCommand;
 
 /** A command that connects to a queue manager, and reports each failure in one line. */
 @Command(mixinStandardHelpOptions = true, versionProvider = DlqCommand.Version.class, abbreviateSynopsis = true)
 abstract class MqCommand implements Callable<Integer> {
     @Mixin
     private MqConnectionOptions connection;
+
+    @ParentCommand
+    private DlqCommand parent;
 
     /** What a command does while it is connected. */
     interface Work {
@@ -25,6 +29,10 @@ abstract class MqCommand implements Callable<Integer> {
 
     /** Checks the command's input before anything connects. It may add to the connection's properties. */
     abstract Work prepare(Terminal terminal, Map<String, String> properties) throws IOException, InvalidRulesException;
+
+    final Departures departures() {
+        return parent.departures();
+    }
 
     @Override
     public final Integer call() {

@@ -13,8 +13,10 @@ import io.github.backstop.dlq.file.MessageFileFormat;
 import io.github.backstop.dlq.file.MessageFileReader;
 import io.github.backstop.formats.text.TextFileException;
 import java.io.IOException;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
@@ -39,16 +41,15 @@ final class QueueTools {
     private final String queue;
     private final Optional<MessageName> messageId;
     private final int most;
-    private final Consumer<String> handled;
+    private final WorkObserver observer;
 
     /**
      * @param messageId of the only one; empty: all
      * @param most      at most so many
-     * @param handled   gets the id of each message that is done
      */
     QueueTools(MQQueueManager manager, String queue, Optional<MessageName> messageId, int most,
-               Consumer<String> handled) {
-        this.handled = handled;
+               WorkObserver observer) {
+        this.observer = observer;
         this.manager = manager;
         this.queue = queue;
         this.messageId = messageId;
@@ -60,20 +61,20 @@ final class QueueTools {
         return each(DeadLetterQueue.HEAD + 65_536 + body, letter -> {
             out.accept("message " + letter.messageId());
             MessageDump.of(letter, body).forEach(out);
-            handled.accept(letter.messageId());
+            observer.handled(letter.messageId());
         });
     }
 
     int export(MessageFileFormat format, Consumer<String> out) throws MQException {
         return each(QueueCursor.WHOLE, letter -> {
             format.write(letter.descriptor(), letter.data(), out);
-            handled.accept(letter.messageId());
+            observer.handled(letter.messageId());
         });
     }
 
     /** With all of its context: needs the authority to set it. */
     int copy(String target) throws MQException {
-        try (BatchedPuts to = new BatchedPuts(manager, target, handled)) {
+        try (BatchedPuts to = new BatchedPuts(manager, target, observer::handled)) {
             each(QueueCursor.WHOLE, letter -> to.add(MessageCopies.withContext(letter.descriptor()),
                     letter.messageId()));
             return to.flush();
@@ -81,16 +82,22 @@ final class QueueTools {
     }
 
     int move(String target, boolean batches) throws MQException {
-        return take(Optional.of(Target.local(target)), batches, moved -> { });
+        String text = "moved from " + queue + " to " + target;
+        return take(Optional.of(Target.local(target)), batches,
+                (id, began) -> observer.departed(new Departure(id, began, text, target)));
     }
 
-    int delete(boolean batches, Consumer<Letter> deleted) throws MQException {
-        return take(Optional.empty(), batches, deleted);
+    int delete(boolean batches) throws MQException {
+        String text = "deleted permanently from " + queue;
+        return take(Optional.empty(), batches, (id, began) -> {
+            observer.log(HandlerMessage.DELETED.line(queue, id));
+            observer.departed(new Departure(id, began, text, ""));
+        });
     }
 
     /** All messages of a file; one that is refused ends it. */
     int read(MessageFileReader in) throws MQException, IOException {
-        try (BatchedPuts to = new BatchedPuts(manager, queue, handled)) {
+        try (BatchedPuts to = new BatchedPuts(manager, queue, observer::handled)) {
             try {
                 for (int count = 0; count < most; count++) {
                     Optional<MQMessage> next = in.next();
@@ -127,7 +134,7 @@ final class QueueTools {
     }
 
     /** @param target empty for a delete */
-    private int take(Optional<Target> target, boolean batches, Consumer<Letter> taken) throws MQException {
+    private int take(Optional<Target> target, boolean batches, BiConsumer<String, Instant> taken) throws MQException {
         try (DeadLetterQueue letters = DeadLetterQueue.open(manager, queue, DeadLetterQueue.SHARED)) {
             letters.allowBatches(batches);
             int there = letters.depth();
@@ -137,8 +144,10 @@ final class QueueTools {
                 if (letter == null) {
                     break;
                 }
-                letters.schedule(target, true, NEVER, outcome -> count(letter, outcome, count, taken));
-                if (messageId.isPresent()) {
+                Instant began = Instant.now();
+                letters.schedule(target, true, NEVER,
+                        outcome -> count(letter, outcome, count, () -> taken.accept(letter.messageId(), began)));
+                if (messageId.isPresent() || observer.isCancelled()) {
                     break;
                 } else if (count.get() + letters.scheduled() == most) {
                     letters.flush(NEVER); // some may have gone, and then others take their place
@@ -149,13 +158,13 @@ final class QueueTools {
         }
     }
 
-    private void count(Letter letter, Outcome outcome, AtomicInteger count, Consumer<Letter> taken) {
+    private void count(Letter letter, Outcome outcome, AtomicInteger count, Runnable taken) {
         if (outcome.kind() == Outcome.Kind.REFUSED) {
             throw new RefusedException("message " + letter.messageId() + ": " + outcome.where() + ": "
                     + Reasons.describe(outcome.reason()) + "; " + count + " before it are done");
         } else if (outcome.kind() == Outcome.Kind.DONE) {
-            taken.accept(letter);
-            handled.accept(letter.messageId());
+            taken.run();
+            observer.handled(letter.messageId());
             count.incrementAndGet();
         }
     }

@@ -15,7 +15,8 @@ final class DlqProgram {
     }
 
     static int run(Terminal terminal, String... arguments) {
-        return new CommandLine(new DlqCommand()).setErr(new PrintWriter(terminal.err(), true, StandardCharsets.UTF_8))
+        return new CommandLine(new DlqCommand(() -> Departures.UNTOLD))
+                .setErr(new PrintWriter(terminal.err(), true, StandardCharsets.UTF_8))
                 .setExecutionStrategy(parsed ->
                         ((MqCommand) parsed.subcommand().commandSpec().userObject()).execute(terminal).code())
                 .execute(arguments);

@@ -3,6 +3,7 @@ package io.github.backstop.cli;
 
 import java.io.IOException;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import org.json.JSONException;
 import org.json.JSONObject;
@@ -14,7 +15,7 @@ public final class ConsoleRequests {
     private final ConsoleClient changes;
 
     /** The console has said no. */
-    public static final class DeniedException extends Exception {
+    public static class DeniedException extends Exception {
         private static final long serialVersionUID = 1L;
 
         DeniedException(String message) {
@@ -22,10 +23,19 @@ public final class ConsoleRequests {
         }
     }
 
-    private ConsoleRequests(ConsoleOptions options, ConsoleClient reads) {
-        url = options.url();
+    /** Repeating the request could lock the account. */
+    public static final class LoginRefusedException extends DeniedException {
+        private static final long serialVersionUID = 1L;
+
+        LoginRefusedException(URI url) {
+            super("The console at " + url + " refuses the login.");
+        }
+    }
+
+    private ConsoleRequests(URI url, ConsoleClient reads, ConsoleClient changes) {
+        this.url = url;
         this.reads = reads;
-        changes = reads.withTimeout(options.timeout(Verb.APPLY));
+        this.changes = changes;
     }
 
     /**
@@ -35,11 +45,27 @@ public final class ConsoleRequests {
     public static ConsoleRequests of(Map<String, String> settings, String password) throws DeniedException {
         try {
             ConsoleOptions options = new ConsoleOptions(settings);
-            return new ConsoleRequests(options, password.isEmpty() ? options.client(Verb.PORTS, System.console())
-                    : options.client(Verb.PORTS, settings.get("BACKSTOP_USER"), () -> password));
+            ConsoleClient reads = password.isEmpty() ? options.client(Verb.PORTS, System.console())
+                    : options.client(Verb.PORTS, settings.get("BACKSTOP_USER"), () -> password);
+            return new ConsoleRequests(options.url(), reads, reads.withTimeout(options.timeout(Verb.APPLY)));
         } catch (UsageException unusable) {
-            throw new DeniedException("No login to the console: " + unusable.getMessage() + ".");
+            throw noLogin(unusable);
         }
+    }
+
+    /** As {@link #of}, for work that goes on without a console: it asks for no password, and waits as for a read. */
+    public static ConsoleRequests unattended(Map<String, String> settings) throws DeniedException {
+        try {
+            ConsoleOptions options = new ConsoleOptions(settings);
+            ConsoleClient client = options.client(Verb.PORTS, null);
+            return new ConsoleRequests(options.url(), client, client);
+        } catch (UsageException unusable) {
+            throw noLogin(unusable);
+        }
+    }
+
+    private static DeniedException noLogin(UsageException unusable) {
+        return new DeniedException("No login to the console: " + unusable.getMessage() + ".");
     }
 
     /** @throws IOException if no console answers */
@@ -52,8 +78,12 @@ public final class ConsoleRequests {
     }
 
     public void post(String path) throws IOException, InterruptedException, DeniedException {
+        post(path, "application/x-www-form-urlencoded", "");
+    }
+
+    public void post(String path, String type, String body) throws IOException, InterruptedException, DeniedException {
         try {
-            json(changes.post(path, true, "application/x-www-form-urlencoded", new byte[0]), path);
+            json(changes.post(path, true, type, body.getBytes(StandardCharsets.UTF_8)), path);
         } catch (IOException | JSONException silent) {
             throw new IOException("No console answers at " + url + ".", silent);
         }
@@ -65,7 +95,7 @@ public final class ConsoleRequests {
             return answer.json();
         }
         if (answer.status() == 401) {
-            throw new DeniedException("The console at " + url + " refuses the login.");
+            throw new LoginRefusedException(url);
         }
         if (text.startsWith("{")) {
             throw new DeniedException(answer.json().optString("message"));

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.dlq.management;
 
+import io.github.backstop.dlq.Departure;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -17,8 +18,9 @@ final class RulesAudit implements AutoCloseable {
         this.operator = operator;
     }
 
-    void add(String messageId, String text) {
-        byText.computeIfAbsent(text, any -> new AuditBatch(audit, operator, text, true, began)).add(messageId);
+    void add(Departure departure) {
+        byText.computeIfAbsent(departure.text(), text -> new AuditBatch(audit, operator, text, true, began))
+                .add(departure.messageId());
     }
 
     @Override

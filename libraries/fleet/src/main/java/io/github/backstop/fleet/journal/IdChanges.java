@@ -30,14 +30,24 @@ final class IdChanges {
     /** Returns the keys under which each delivered message may have failed: with its id, and with each earlier one. */
     static Map<PendingEntry, List<MessageKey>> keysOf(Connection connection, List<PendingEntry> deliveries)
             throws SQLException {
-        Set<String> renamed = newAmong(connection, deliveries.stream().map(PendingEntry::storedId).toList());
+        Map<String, Set<String>> ids =
+                eachWithEarlier(connection, deliveries.stream().map(PendingEntry::storedId).toList());
         Map<PendingEntry, List<MessageKey>> keys = new HashMap<>();
         for (PendingEntry delivery : deliveries) {
-            String id = delivery.storedId();
-            Set<String> ids = renamed.contains(id) ? withEarlier(connection, List.of(id)) : Set.of(id);
-            keys.put(delivery, ids.stream().map(one -> new MessageKey(one, delivery.get("fingerprint"))).toList());
+            keys.put(delivery, ids.get(delivery.storedId()).stream()
+                    .map(one -> new MessageKey(one, delivery.get("fingerprint"))).toList());
         }
         return keys;
+    }
+
+    /** As {@link #withEarlier}, for each id alone. */
+    static Map<String, Set<String>> eachWithEarlier(Connection connection, List<String> ids) throws SQLException {
+        Set<String> renamed = newAmong(connection, ids);
+        Map<String, Set<String>> all = new HashMap<>();
+        for (String id : ids) {
+            all.put(id, renamed.contains(id) ? withEarlier(connection, List.of(id)) : Set.of(id));
+        }
+        return all;
     }
 
     /** Returns those that a message got in place of another. */

@@ -130,6 +130,19 @@ public final class Journal implements AutoCloseable {
         }
     }
 
+    /** Adds the moves of messages that have failed to their histories, and returns how many those are. */
+    public int reported(String operator, List<ReportedMove> moves) {
+        if (!settings.enabled()) {
+            return 0;
+        }
+        int added = read(connection ->
+                ReportedMoves.add(connection, settings.server(), operator, moves, clock.instant()));
+        if (added > 0) {
+            shared.log(new OperatorAction(operator, "", "", "reported moves of failed messages: " + added, List.of()));
+        }
+        return added;
+    }
+
     /** Returns the ids that a message got after this one, which may be spelled in any way, or be only its end. */
     public Set<String> laterIds(String messageId) {
         return database.transaction(connection -> IdChanges.after(connection, messageId));

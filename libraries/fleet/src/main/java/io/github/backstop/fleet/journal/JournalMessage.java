@@ -15,7 +15,8 @@ final class JournalMessage {
     static final LogMessage AUDIT = LogMessage.ofConsole("BSTP0753I", "audit: %s: %s");
     static final LogMessage ANNOUNCED = LogMessage.ofConsole("BSTP2600I", "audit: %s: %s");
     static final LogMessage FOUND = LogMessage.ofConsole("BSTP0759I",
-            "message %s was found on %s. IBM's client, backstop dlq and other programs do not report their moves");
+            "message %s was found on %s. No such move was reported, so IBM's client, backstop dlq or another "
+                    + "program may have made it");
     static final LogMessage RETURNED = LogMessage.ofConsole("BSTP0760I",
             "message %s was back on input queue %s. No such move was reported, so backstop dlq or another "
                     + "program may have made it");
