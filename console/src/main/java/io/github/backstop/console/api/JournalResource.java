@@ -112,7 +112,8 @@ public class JournalResource {
     @POST
     @Path("report-moves")
     @Operation(summary = "Add what backstop dlq has moved or deleted to the histories of the messages that had failed.")
-    @RequestBody(description = "At most 1 MB: " + MoveReport.FORM + ".",
+    @RequestBody(description = "At most 1 MB of objects with the strings messageId, fingerprint, correlId, began, "
+            + "text and target.",
             content = @Content(mediaType = MediaType.APPLICATION_JSON, schema = @Schema(type = SchemaType.ARRAY)))
     public Message reportMoves(InputStream body) throws IOException {
         Requester requester = ConsoleApi.requester(request);

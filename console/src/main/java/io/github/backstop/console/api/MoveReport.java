@@ -2,6 +2,7 @@
 package io.github.backstop.console.api;
 
 import io.github.backstop.console.api.http.RecordJson;
+import io.github.backstop.fleet.journal.MessageKey;
 import io.github.backstop.fleet.journal.ReportedMove;
 import jakarta.json.JsonException;
 import jakarta.json.JsonObject;
@@ -19,8 +20,6 @@ import java.util.regex.Pattern;
 
 /** Reads what {@code backstop dlq} reports. */
 final class MoveReport {
-    static final String FORM = "a JSON array of objects with the strings messageId, began, text and target";
-
     private static final int MAX_BYTES = 1_000_000;
     private static final Pattern MESSAGE_ID = Pattern.compile("ID:[0-9a-f]{48}");
 
@@ -32,7 +31,8 @@ final class MoveReport {
         try (JsonReader reader = RecordJson.JSON.createReader(new StringReader(text))) {
             return reader.readArray().stream().map(MoveReport::move).toList();
         } catch (JsonException | DateTimeParseException malformed) {
-            throw new IllegalArgumentException("the report is not " + FORM + ": " + malformed.getMessage(), malformed);
+            throw new IllegalArgumentException("the report is not a JSON array of moves: " + malformed.getMessage(),
+                    malformed);
         }
     }
 
@@ -40,10 +40,11 @@ final class MoveReport {
         String id = field(value, "messageId");
         Instant began = Instant.parse(field(value, "began"));
         if (!MESSAGE_ID.matcher(id).matches() || began.isBefore(Instant.EPOCH)) {
-            throw new JsonException("a messageId is ID: and 48 digits of lower-case hex, and began is not before 1970");
+            throw new JsonException("a move needs a whole message id in lower case, and a time after 1970");
         }
         // The server has not seen the move, so the entry names its source.
-        return new ReportedMove(id, began, field(value, "text") + ", as backstop dlq reports", field(value, "target"));
+        return new ReportedMove(new MessageKey(id, field(value, "fingerprint")).ofCopy(field(value, "correlId")), began,
+                field(value, "text") + ", as backstop dlq reports", field(value, "target"));
     }
 
     private static String field(JsonValue move, String name) {

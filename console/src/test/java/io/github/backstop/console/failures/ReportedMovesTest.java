@@ -4,6 +4,7 @@ package io.github.backstop.console.failures;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.ibm.mq.MQMessage;
 import io.github.backstop.console.testing.Http;
 import io.github.backstop.dlq.Departure;
 import io.github.backstop.dlq.QueueWork;
@@ -12,6 +13,7 @@ import jakarta.json.Json;
 import jakarta.json.JsonArrayBuilder;
 import jakarta.json.JsonObject;
 import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -63,11 +65,45 @@ class ReportedMovesTest extends OperatedPort {
 
     @Test
     @Tag("console")
-    void aDeadLetterIsKnownUnderItsNewId() throws Exception {
+    void aMessageThatWasFoundAtItsTargetFirstHasOneEntryForTheMove() throws Exception {
+        String id = failed();
+        List<Departure> move = dlq("move", "BOQ", "DLQ");
+        awaitStory(id, FAILED, SET_ASIDE, "MOVE .* was found on dead-letter queue DLQ.*");
+
+        report(move);
+
+        awaitStory(id, FAILED, SET_ASIDE, "ACTION moved from BOQ to DLQ, .*");
+    }
+
+    @Test
+    @Tag("console")
+    void aHealthyMessageWithTheSendersSameIdGetsNoEntry() throws Exception {
+        startedPort("ORDERS", -1);
+        MQMessage poison = Sender.jms("ORDERS", "", "order");
+        poison.messageId = "order-4711".getBytes(StandardCharsets.US_ASCII);
+        sender.put("ORDERS", poison);
+        awaitDepth("BOQ", 1);
+        String id = idsOn("BOQ").get(0);
+        awaitStory(id, FAILED, SET_ASIDE);
+        MQMessage twin = Sender.text("parked");
+        twin.messageId = poison.messageId;
+        sender.put("OTHER", twin);
+        assertThat(idsOn("OTHER")).containsExactly(id);
+
+        report(dlq("delete", "OTHER", ""));
+        report(dlq("delete", "BOQ", ""));
+
+        awaitStory(id, FAILED, SET_ASIDE, "ACTION deleted permanently from BOQ, .*");
+    }
+
+    @Test
+    @Tag("console")
+    void aDeadLetterIsKnownUnderItsNewIdAndLeavesAfterItHasCome() throws Exception {
         queueManager.mqsc("ALTER QLOCAL(ORDERS) BOQNAME(' ')");
+        Instant beforeItsPortHasTakenTheTime = Instant.now();
         String id = failed();
 
-        report(dlq("move", "DLQ", "OTHER"));
+        report(at(beforeItsPortHasTakenTheTime, dlq("move", "DLQ", "OTHER").get(0)));
 
         assertThat(idsOn("OTHER")).hasSize(1).doesNotContain(id);
         awaitStory(id, FAILED, SET_ASIDE, "ACTION moved from DLQ to OTHER, .*");
@@ -79,7 +115,7 @@ class ReportedMovesTest extends OperatedPort {
         String id = failed();
         Departure move = dlq("move", "BOQ", "OTHER").get(0);
 
-        report(List.of(new Departure(id, Instant.now().plusSeconds(3600), move.text(), move.target())));
+        report(at(Instant.now().plusSeconds(3600), move));
         fixed = true;
         moveUnseen("OTHER", "ORDERS");
 
@@ -124,9 +160,15 @@ class ReportedMovesTest extends OperatedPort {
         return departures;
     }
 
+    private static List<Departure> at(Instant began, Departure move) {
+        return List.of(new Departure(move.messageId(), move.fingerprint(), move.correlId(), began, move.text(),
+                move.target()));
+    }
+
     private static JsonArrayBuilder json(List<Departure> departures) {
         JsonArrayBuilder moves = Json.createArrayBuilder();
         departures.forEach(one -> moves.add(Json.createObjectBuilder().add("messageId", one.messageId())
+                .add("fingerprint", one.fingerprint()).add("correlId", one.correlId())
                 .add("began", one.began().toString()).add("text", one.text()).add("target", one.target())));
         return moves;
     }

@@ -191,8 +191,7 @@ public final class DeadLetterHandler {
                     table.action(attempt), outcome.where());
             String done = table.action(attempt).puts() ? "sent from " + queue + " to " + outcome.where()
                     : "discarded from " + queue;
-            departures.accept(
-                    new Departure(letter.messageId(), began, done + " by the rule in line " + line(attempt), ""));
+            departures.accept(Departure.of(letter, began, done + " by the rule in line " + line(attempt), ""));
         }
     }
 

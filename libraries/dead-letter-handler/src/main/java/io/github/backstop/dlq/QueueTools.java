@@ -22,8 +22,6 @@ import java.util.function.Consumer;
 
 /** What operators do with messages of a backout or dead-letter queue. Not thread safe. */
 final class QueueTools {
-    private static final BooleanSupplier NEVER = () -> false;
-
     /** A message that was not taken where it should go; those before it are done. */
     static final class RefusedException extends IllegalStateException {
         private static final long serialVersionUID = 1L;
@@ -84,14 +82,14 @@ final class QueueTools {
     int move(String target, boolean batches) throws MQException {
         String text = "moved from " + queue + " to " + target;
         return take(Optional.of(Target.local(target)), batches,
-                (id, began) -> observer.departed(new Departure(id, began, text, target)));
+                (letter, began) -> observer.departed(Departure.of(letter, began, text, target)));
     }
 
     int delete(boolean batches) throws MQException {
         String text = "deleted permanently from " + queue;
-        return take(Optional.empty(), batches, (id, began) -> {
-            observer.log(HandlerMessage.DELETED.line(queue, id));
-            observer.departed(new Departure(id, began, text, ""));
+        return take(Optional.empty(), batches, (letter, began) -> {
+            observer.log(HandlerMessage.DELETED.line(queue, letter.messageId()));
+            observer.departed(Departure.of(letter, began, text, ""));
         });
     }
 
@@ -134,9 +132,11 @@ final class QueueTools {
     }
 
     /** @param target empty for a delete */
-    private int take(Optional<Target> target, boolean batches, BiConsumer<String, Instant> taken) throws MQException {
+    private int take(Optional<Target> target, boolean batches, BiConsumer<Letter, Instant> taken) throws MQException {
         try (DeadLetterQueue letters = DeadLetterQueue.open(manager, queue, DeadLetterQueue.SHARED)) {
             letters.allowBatches(batches);
+            // One named message is done either way, or it would be reported as missing.
+            BooleanSupplier cancelled = () -> messageId.isEmpty() && observer.isCancelled();
             int there = letters.depth();
             AtomicInteger count = new AtomicInteger();
             for (int seen = 0; seen < there && count.get() < most; seen++) {
@@ -145,15 +145,15 @@ final class QueueTools {
                     break;
                 }
                 Instant began = Instant.now();
-                letters.schedule(target, true, NEVER,
-                        outcome -> count(letter, outcome, count, () -> taken.accept(letter.messageId(), began)));
+                letters.schedule(target, true, cancelled,
+                        outcome -> count(letter, outcome, count, () -> taken.accept(letter, began)));
                 if (messageId.isPresent() || observer.isCancelled()) {
                     break;
                 } else if (count.get() + letters.scheduled() == most) {
-                    letters.flush(NEVER); // some may have gone, and then others take their place
+                    letters.flush(cancelled); // some may have gone, and then others take their place
                 }
             }
-            letters.flush(NEVER);
+            letters.flush(cancelled);
             return count.get();
         }
     }

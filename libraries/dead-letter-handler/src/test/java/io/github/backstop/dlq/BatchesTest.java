@@ -10,8 +10,10 @@ import com.ibm.mq.constants.CMQC;
 import io.github.backstop.testing.network.Relay;
 import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.StringReader;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
@@ -98,6 +100,30 @@ class BatchesTest {
         assertThat(site.queueManager().recorder().calls()).filteredOn(call -> call.verb().name().equals("MQCMIT"))
                 .hasSize(30);
         assertThat(numbersOn("ORDERS")).isEqualTo(range(0, 30));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aCancelEndsADeleteAfterItsUnitOfWork(boolean batches) throws Exception {
+        fill(120, any -> Dead.to("ORDERS"));
+        QueueWork delete = QueueWork.of("delete", "DLQ", "", "", 120, 0);
+        List<String> logged = new ArrayList<>();
+
+        int count = (batches ? delete.inBatches() : delete).perform(connection, InputStream.nullInputStream(), "",
+                any -> { }, new WorkObserver() {
+                    @Override
+                    public void log(String line) {
+                        logged.add(line);
+                    }
+
+                    @Override
+                    public boolean isCancelled() {
+                        return logged.size() > 1; // the first message always goes alone
+                    }
+                });
+
+        assertThat(logged).hasSize(count).hasSize(batches ? 50 : 2);
+        assertThat(numbersOn("DLQ")).isEqualTo(range(count, 120));
     }
 
     @Test

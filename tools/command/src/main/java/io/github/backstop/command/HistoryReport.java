@@ -8,6 +8,7 @@ import io.github.backstop.dlq.HandlerMessage;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executors;
@@ -56,7 +57,7 @@ final class HistoryReport implements Departures {
             report.sender.scheduleWithFixedDelay(() -> report.send(System.nanoTime()), 0, DELAY.toMillis() / 2,
                     TimeUnit.MILLISECONDS);
             return report;
-        } catch (ConsoleRequests.DeniedException unusable) {
+        } catch (ConsoleRequests.DeniedException | IllegalArgumentException unusable) {
             warnings.accept(HandlerMessage.NOT_REPORTED.line(unusable.getMessage()));
             return UNTOLD;
         }
@@ -86,8 +87,9 @@ final class HistoryReport implements Departures {
         JSONArray moves = new JSONArray();
         while (moves.length() < MOVES_PER_REQUEST && !waiting.isEmpty() && waiting.peek().dueNanos - untilNanos <= 0) {
             Departure next = waiting.remove().departure;
-            moves.put(new JSONObject().put("messageId", next.messageId()).put("began", next.began().toString())
-                    .put("text", next.text()).put("target", next.target()));
+            moves.put(new JSONObject().put("messageId", next.messageId()).put("fingerprint", next.fingerprint())
+                    .put("correlId", next.correlId()).put("began", next.began().toString()).put("text", next.text())
+                    .put("target", next.target()));
         }
         return moves;
     }
@@ -97,9 +99,9 @@ final class HistoryReport implements Departures {
             console.post("api/report-moves", "application/json", moves.toString());
             problem = "";
             return true;
-        } catch (IOException | ConsoleRequests.DeniedException failed) {
+        } catch (IOException | ConsoleRequests.DeniedException | RuntimeException failed) {
             loginRefused = failed instanceof ConsoleRequests.LoginRefusedException;
-            String sentence = failed.getMessage().replaceFirst("\\.?$", ".");
+            String sentence = Objects.toString(failed.getMessage(), failed.toString()).replaceFirst("\\.?$", ".");
             if (!problem.equals(sentence)) {
                 warnings.accept(HandlerMessage.NOT_REPORTED.line(sentence));
             }

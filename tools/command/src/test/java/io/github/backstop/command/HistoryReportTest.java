@@ -88,7 +88,7 @@ class HistoryReportTest {
     }
 
     private static Departure departure(String id) {
-        return new Departure(id, Instant.now(), "deleted permanently from BOQ", "");
+        return new Departure(id, "", "", Instant.now(), "deleted permanently from BOQ", "");
     }
 
     @Test
@@ -115,6 +115,18 @@ class HistoryReportTest {
 
         assertThat(String.join("", reported("messageId"))).isEqualTo(later);
         assertThat(warnings).singleElement().asString().startsWith("BSTP0608W").contains(cause);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"BACKSTOP_URL, http://127.0.0.1:80800/backstop", "BACKSTOP_URL, 127.0.0.1:8080",
+        "BACKSTOP_PASSWORD_FILE, missing"})
+    void aMistakenSettingIsOnlyAWarning(String variable, String value) {
+        environment.put(variable, value);
+        try (Departures report = HistoryReport.open(environment, warnings::add)) {
+            report.add(departure("ID:1"));
+        }
+
+        assertThat(warnings).singleElement().asString().startsWith("BSTP0608W");
     }
 
     @ParameterizedTest

@@ -135,12 +135,11 @@ public final class Journal implements AutoCloseable {
         if (!settings.enabled()) {
             return 0;
         }
-        int added = read(connection ->
+        List<String> added = read(connection ->
                 ReportedMoves.add(connection, settings.server(), operator, moves, clock.instant()));
-        if (added > 0) {
-            shared.log(new OperatorAction(operator, "", "", "reported moves of failed messages: " + added, List.of()));
-        }
-        return added;
+        Sql.partition(added, IDS_PER_ENTRY)
+                .forEach(ids -> shared.log(new OperatorAction(operator, "", "", "reported moves or deletes", ids)));
+        return added.size();
     }
 
     /** Returns the ids that a message got after this one, which may be spelled in any way, or be only its end. */

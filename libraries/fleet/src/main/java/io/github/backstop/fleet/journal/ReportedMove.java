@@ -6,10 +6,10 @@ import java.time.Instant;
 /**
  * An operator has taken a message off a queue without a server, and says so afterwards.
  *
- * @param messageId the one that it had on that queue
- * @param began     a time just before the move
- * @param text      says where it went
- * @param target    the queue that has it now, or empty
+ * @param message with the id that it had on that queue
+ * @param began   a time just before the move
+ * @param text    says where it went
+ * @param target  the queue that has it now, or empty
  */
-public record ReportedMove(String messageId, Instant began, String text, String target) {
+public record ReportedMove(MessageKey message, Instant began, String text, String target) {
 }

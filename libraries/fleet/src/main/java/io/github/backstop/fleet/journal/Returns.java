@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Stands in for the moves back to an input queue that nobody reports, as {@code backstop dlq} makes them. The evidence
+ * Stands in for the moves back to an input queue that nobody reports, as other programs make them. The evidence
  * is a first delivery of a message whose history has left it on a backout or dead-letter queue.
  */
 final class Returns {
