@@ -182,6 +182,10 @@ class DistributionIT {
         letTheThresholdMoveTheMessage(puts.get(1), first);
         assertThat(run("bin/backstop stop LP.ORDERS LP.ORDERS --user operator"))
                 .as("several names go in a form").contains("1 of 1");
+        assertThat(run("BACKSTOP_USER=operator bin/backstop dlq delete ORDERS.BOQ --id " + first))
+                .doesNotContain("BSTP0608W");
+        assertThat(run("bin/backstop history --user operator --message-id " + first))
+                .contains("deleted permanently from ORDERS.BOQ, as backstop dlq reports");
     }
 
     /** Returns the id of the poison message. */
