@@ -12,6 +12,7 @@ import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -34,12 +35,15 @@ final class HistoryReport implements Departures {
     private final Consumer<String> warnings;
     private final Queue<Waiting> waiting = new ConcurrentLinkedQueue<>();
     private final ScheduledExecutorService sender = Executors.newSingleThreadScheduledExecutor();
+    private final Future<?> sending;
     private String problem = "";
     private boolean loginRefused;
 
     private HistoryReport(ConsoleRequests console, Consumer<String> warnings) {
         this.console = console;
         this.warnings = warnings;
+        sending = sender.scheduleWithFixedDelay(() -> send(System.nanoTime()), 0, DELAY.toMillis() / 2,
+                TimeUnit.MILLISECONDS);
     }
 
     /** @param environment names the console and the login, as for the commands that use the console */
@@ -53,10 +57,7 @@ final class HistoryReport implements Departures {
             return UNTOLD;
         }
         try {
-            HistoryReport report = new HistoryReport(ConsoleRequests.unattended(environment), warnings);
-            report.sender.scheduleWithFixedDelay(() -> report.send(System.nanoTime()), 0, DELAY.toMillis() / 2,
-                    TimeUnit.MILLISECONDS);
-            return report;
+            return new HistoryReport(ConsoleRequests.unattended(environment), warnings);
         } catch (ConsoleRequests.DeniedException | IllegalArgumentException unusable) {
             warnings.accept(HandlerMessage.NOT_REPORTED.line(unusable.getMessage()));
             return UNTOLD;
@@ -70,6 +71,7 @@ final class HistoryReport implements Departures {
 
     @Override
     public void close() {
+        sending.cancel(false);
         sender.shutdown();
         send(System.nanoTime() + DELAY.toNanos());
     }
