@@ -4,8 +4,10 @@ package io.github.backstop.ra.outbound;
 import io.github.backstop.ra.mq.MqFailure;
 import jakarta.jms.JMSException;
 import jakarta.resource.ResourceException;
+import jakarta.transaction.RollbackException;
 import jakarta.transaction.Status;
 import jakarta.transaction.Synchronization;
+import jakarta.transaction.SystemException;
 
 /**
  * A connection for an application that ends after its server's pools. Only a pool can enlist a branch that the server
@@ -20,9 +22,11 @@ record LateConnection(ManagedMqConnection connection) implements Synchronization
         }
         try {
             connection.physical().beginLocal();
-            factory.pool().registry().registerInterposedSynchronization(new LateConnection(connection));
+            // Once the adapter has ended, Liberty's registry drops a synchronization without a word.
+            PoolState.libertyManager().orElseThrow().getTransaction()
+                    .registerSynchronization(new LateConnection(connection));
             return (Lease) connection.getConnection(null, user);
-        } catch (IllegalStateException ended) {
+        } catch (IllegalStateException | RollbackException | SystemException ended) {
             connection.destroy();
             throw new ResourceException("this thread's transaction accepts no more work", ended);
         }

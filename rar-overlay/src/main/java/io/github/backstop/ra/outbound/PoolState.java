@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.github.backstop.ra.outbound;
 
+import io.github.backstop.platform.ServerTransactions;
 import jakarta.resource.spi.ResourceAdapterAssociation;
+import jakarta.transaction.TransactionManager;
 import jakarta.transaction.TransactionSynchronizationRegistry;
 import java.util.Optional;
 
@@ -68,7 +70,16 @@ final class PoolState {
     }
 
     ThreadTransaction transaction() {
-        return registry() == null ? ThreadTransaction.UNKNOWN : ThreadTransaction.of(registry);
+        if (registry() == null) {
+            return ThreadTransaction.UNKNOWN;
+        }
+        ThreadTransaction seen = ThreadTransaction.of(registry);
+        // Liberty's registry ends with the adapter, and then tells the remaining applications that they have none.
+        return seen.exists() ? seen : libertyManager().map(ThreadTransaction::of).orElse(seen);
+    }
+
+    static Optional<TransactionManager> libertyManager() {
+        return ServerTransactions.libertyManager(TransactionManager.class);
     }
 
     /** Returns the key of a transaction whose {@code afterCompletion} callbacks this thread is running. */

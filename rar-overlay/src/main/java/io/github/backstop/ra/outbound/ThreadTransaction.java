@@ -4,8 +4,10 @@ package io.github.backstop.ra.outbound;
 import jakarta.transaction.Status;
 import jakarta.transaction.SystemException;
 import jakarta.transaction.Transaction;
+import jakarta.transaction.TransactionManager;
 import jakarta.transaction.TransactionSynchronizationRegistry;
 import java.util.Objects;
+import java.util.function.Supplier;
 
 /**
  * The calling thread's transaction, as the server sees it.
@@ -20,12 +22,25 @@ record ThreadTransaction(State state, Object key) {
     enum State { UNKNOWN, NONE, RUNNING, ROLLED_BACK }
 
     static ThreadTransaction of(TransactionSynchronizationRegistry registry) {
-        return switch (registry.getTransactionStatus()) {
+        return of(registry.getTransactionStatus(), registry::getTransactionKey);
+    }
+
+    static ThreadTransaction of(TransactionManager manager) {
+        try {
+            Transaction running = manager.getTransaction();
+            return running == null ? NONE : of(running.getStatus(), () -> running);
+        } catch (SystemException e) {
+            throw new IllegalStateException("the server cannot tell this thread's transaction", e);
+        }
+    }
+
+    private static ThreadTransaction of(int status, Supplier<Object> key) {
+        return switch (status) {
             // an afterCompletion callback may still see the committed transaction, but cannot take part in it
             case Status.STATUS_NO_TRANSACTION, Status.STATUS_COMMITTED -> NONE;
             case Status.STATUS_ROLLING_BACK, Status.STATUS_ROLLEDBACK ->
-                    new ThreadTransaction(State.ROLLED_BACK, registry.getTransactionKey());
-            default -> new ThreadTransaction(State.RUNNING, registry.getTransactionKey());
+                    new ThreadTransaction(State.ROLLED_BACK, key.get());
+            default -> new ThreadTransaction(State.RUNNING, key.get());
         };
     }
 

@@ -141,9 +141,12 @@ class LibertyKeptSessionsIT {
     void anApplicationSendsWhileTheServerStops() {
         pauses.close();
 
-        Liberty.command(site, "stop", "stop").run();
+        try (ServerProcess stop = Liberty.command(site, "stop", "stop").start()) {
+            server.awaitOutput("J2CA7009I");
+            site.write("", Liberty.SERVER + Farewell.ADAPTER_GONE);
+            await().until(() -> stop.hasEnded() && server.hasEnded());
+        }
 
-        await().until(server::hasEnded);
         assertThat(queues.texts(Farewell.QUEUE))
                 .containsExactlyInAnyOrder("new session", "kept session", "no transaction", "committed");
     }

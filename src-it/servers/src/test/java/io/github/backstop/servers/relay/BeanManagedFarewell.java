@@ -20,6 +20,7 @@ public class BeanManagedFarewell extends Farewell {
 
     @PreDestroy
     void leave() {
+        outliveTheAdapter();
         try {
             send("no transaction");
             transaction.begin();

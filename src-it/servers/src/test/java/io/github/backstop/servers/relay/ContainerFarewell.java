@@ -20,6 +20,7 @@ public class ContainerFarewell extends Farewell {
 
     @PreDestroy
     void leave() {
+        outliveTheAdapter();
         send("new session");
         send(kept, "kept session");
     }
