@@ -72,7 +72,7 @@ class OriginHistoriesTest extends Incident {
     private String server;
 
     @Test
-    @Tag("slow")
+    @Tag("console")
     void aShortHistory() throws Exception {
         play(1, "SHARED SHARED SHARED BOQ", true, 2, 8);
     }

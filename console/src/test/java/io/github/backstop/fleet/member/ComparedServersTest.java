@@ -30,7 +30,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What the list of servers and the check say about two servers that share a journal. */
-@Tag("external")
+@Tag("console")
 class ComparedServersTest {
     @RegisterExtension
     static final SharedPostgres POSTGRES = new SharedPostgres();

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Consoles that share one PostgreSQL database. Needs PostgreSQL's programs. */
-@Tag("external")
+@Tag("console")
 class FleetTest {
     @RegisterExtension
     static final SharedPostgres POSTGRES = new SharedPostgres();
@@ -71,7 +71,6 @@ class FleetTest {
     }
 
     @Test
-    @Tag("console")
     void thePageShowsAChangeThatIsPendingOnlyOnAnotherServer() {
         List.of(onOne, onTwo).forEach(port ->
                 port.with("forecast", new OpenForecast("Moved.", "flow", -1, 0, 0, -1, 900, "", 0)));
@@ -84,7 +83,6 @@ class FleetTest {
     }
 
     @Test
-    @Tag("console")
     void theOverviewShowsAnInvalidSavedValueOfAnotherServersPort() throws Exception {
         two.deploy("refunds", 0).with("savedSettings", new SavedSettings(List.of(), "retryFor=30m is invalid", ""));
 
@@ -154,7 +152,6 @@ class FleetTest {
     }
 
     @Test
-    @Tag("console")
     void anAnswerForOneServerNamesItWhileThereAreOthers() {
         for (String verb : List.of("stop", "start")) {
             String notice = "This covers only the server two, of 2 servers. To cover all, use: " + verb + "-everywhere";
@@ -207,7 +204,6 @@ class FleetTest {
     }
 
     @Test
-    @Tag("console")
     void aServerThatShutsDownIsShownSoUntilItRunsAgain() {
         two.close();
         await().untilAsserted(() -> assertThat(one.send("GET /fleet/servers")).contains("\"LEFT\""));
@@ -220,7 +216,6 @@ class FleetTest {
     }
 
     @Test
-    @Tag("console")
     void aPortThatOnlyAnotherServerHasIsShownAndStopped() throws Exception {
         two.deploy("refunds", 7);
 

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Doctor judges a queue as the port's start and explain do. */
-@Tag("slow")
+@Tag("tools")
 class DoctorRulesTest {
 
     private static final String QUEUES = """

@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs production.mqsc on a queue manager that has the old server's queues. */
-@Tag("slow")
+@Tag("tools")
 class QueueManagerScriptTest {
     private static final String PROFILE = "--profile=production";
     private static final List<Feature> FEATURES = List.of(Feature.DELIVERY, Feature.POISON, Feature.MONITORING,

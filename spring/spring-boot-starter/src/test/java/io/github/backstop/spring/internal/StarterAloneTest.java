@@ -33,7 +33,7 @@ import org.springframework.transaction.annotation.EnableTransactionManagement;
 import org.springframework.transaction.event.TransactionalEventListener;
 
 /** Without a setting, the starter changes no outcome, and its upgrade drops no message that a port has retried. */
-@Tag("slow")
+@Tag("spring")
 class StarterAloneTest {
     private static final String CONSERVATIVE = "backstop.conservative";
 
