@@ -15,7 +15,7 @@ import java.util.stream.Stream;
  */
 public record Location(List<String> places, List<Queue> others, List<String> unread) {
     private static final String UNSEEN_MEANS =
-            "It may have expired, or IBM's client, backstop dlq or another program may have taken it.";
+            "may have expired, or IBM's client, backstop dlq or another program may have taken it.";
 
     /** @param role "input", "backout", "dead-letter" or "trash" */
     public record Queue(String role, QueueName name) {
@@ -44,15 +44,16 @@ public record Location(List<String> places, List<Queue> others, List<String> unr
         }
         List<Queue> left = others.stream().filter(queue -> lastQueue.filter(queue.name()::is).isPresent()).toList();
         if (left.isEmpty()) {
-            return "The message is no longer on " + anyOf(others) + ", or it is being delivered. Unless the latest "
-                    + "entry says where it went, Backstop did not see it leave. " + UNSEEN_MEANS;
+            return "The message is no longer on " + anyOf(others) + ", or it is being delivered. "
+                    + lastQueue.map(queue -> "Its history ends on " + queue + ".").orElse(
+                            "Unless the latest entry says that it was deleted or sent elsewhere, it " + UNSEEN_MEANS);
         }
         // A delivery hides its message from a browse.
         boolean mayBeHidden = left.stream().map(Queue::role).anyMatch(Queue.INPUT::equals);
         List<Queue> rest = others.stream().filter(queue -> !left.contains(queue)).toList();
         return (mayBeHidden ? "Unless it is being delivered, the" : "The") + " message has left " + lastQueue.get()
                 + " by means that Backstop did not see. "
-                + (rest.isEmpty() ? "" : "It is not on " + anyOf(rest) + " either. ") + UNSEEN_MEANS;
+                + (rest.isEmpty() ? "" : "It is not on " + anyOf(rest) + " either. ") + "It " + UNSEEN_MEANS;
     }
 
     private static String anyOf(List<Queue> queues) {

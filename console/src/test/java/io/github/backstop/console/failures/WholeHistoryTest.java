@@ -226,14 +226,15 @@ class WholeHistoryTest extends OperatedPort {
     @Tag("console")
     @CsvSource({"DELETE, ''", "MOVE, OTHER"})
     void whatAnOperatorHasTakenAwayHasNotLeftUnseen(Action action, String target) throws Exception {
+        String ending = target.isEmpty() ? "says that it was deleted" : "Its history ends on OTHER.";
         startedPort("ORDERS", -1);
         String id = put("order");
         awaitStory(id, "FAILURE .*", "MOVE .*");
 
         run(new JobRequest(action, EVERYTHING, target, 0, 0, false, true, "", action == Action.DELETE));
 
-        assertThat(everyView(id)).allSatisfy(view -> assertThat(view).doesNotContain("by means that")
-                .contains("The message is no longer on ORDERS, BOQ, DLQ or ORDERS.TRASH"));
+        assertThat(everyView(id)).allSatisfy(view -> assertThat(view).doesNotContain("did not see")
+                .contains("The message is no longer on ORDERS, BOQ, DLQ or ORDERS.TRASH", ending));
     }
 
     private static String leftUnseen(String queue) {

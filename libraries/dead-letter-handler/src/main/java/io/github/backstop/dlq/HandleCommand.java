@@ -19,7 +19,7 @@ import picocli.CommandLine.Parameters;
 
 /** Runs the dead-letter handler, with the arguments of runmqdlq. */
 @Command(name = "handle", description = {"Process a dead-letter queue with a runmqdlq rules table.",
-    "Runs until the table's WAIT ends it, or until Ctrl-C."})
+    "Runs until the table's WAIT ends it, or until Ctrl-C."}, footer = MqCommand.HISTORY)
 final class HandleCommand extends MqCommand {
     @Parameters(index = "0", arity = "0..1", paramLabel = "QUEUE",
             description = "Default: INPUTQ of the table, or the queue manager's DEADQ.")

@@ -83,7 +83,7 @@ final class MessageCommands {
     @Command(name = "copy", description = "Copy messages, with their context, to another queue.")
     static final class Copy extends WithTarget { }
 
-    @Command(name = "move", description = "Move messages unchanged.")
+    @Command(name = "move", description = "Move messages unchanged.", footer = MqCommand.HISTORY)
     static final class Move extends WithTarget {
         @Mixin
         private BatchOption batch;
@@ -94,7 +94,8 @@ final class MessageCommands {
         }
     }
 
-    @Command(name = "delete", description = "Delete messages permanently. Requires --id or --most.")
+    @Command(name = "delete", description = "Delete messages permanently. Requires --id or --most.",
+            footer = MqCommand.HISTORY)
     static final class Delete extends WithId {
         @Mixin
         private BatchOption batch;

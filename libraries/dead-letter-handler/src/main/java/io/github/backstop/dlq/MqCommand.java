@@ -16,6 +16,9 @@ import picocli.CommandLine.ParentCommand;
 /** A command that connects to a queue manager, and reports each failure in one line. */
 @Command(mixinStandardHelpOptions = true, versionProvider = DlqCommand.Version.class, abbreviateSynopsis = true)
 abstract class MqCommand implements Callable<Integer> {
+    static final String HISTORY = "%nTo add this to the histories of failed messages, set BACKSTOP_USER and "
+            + "BACKSTOP_PASSWORD_FILE for the console, and BACKSTOP_URL if it is not the default.";
+
     @Mixin
     private MqConnectionOptions connection;
 
