@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -120,6 +121,25 @@ abstract class MessageWayContract {
 
         assertThat(console.texts(Kind.MOVE)).containsExactly("resent", "message ID:1 was set aside");
         assertThat(pageByPage("ID:1")).containsExactly(Kind.COMMIT, Kind.ACTION, Kind.MOVE, Kind.FAILURE);
+    }
+
+    @Test
+    void aMoveThatAnOperatorReportsReplacesASightingAndFollowsTheMoveThatChangedTheId() {
+        console.ports.failed(TestConsole.key("ID:1", "10", "a"), 1, "no");
+        JournalEntry failure = console.written().history(HistoryQuery.latest(1)).get(0);
+        console.advance(Duration.ofSeconds(2));
+        console.ports.moved(PORT, "ID:1", "was set aside", "DLQ");
+        console.written().idsChanged(Map.of("ID:2", "ID:1"));
+        console.advance(Duration.ofSeconds(2));
+        console.journal.found(List.of(new Sighting(failure, "ID:2", "backout", "BOQ", Set.of("BOQ"))));
+        assertThat(console.texts(Kind.MOVE)).hasSize(2);
+
+        int added = console.journal.reported("olga", Stream.of("ID:2", "ID:healthy")
+                .map(id -> new ReportedMove(new MessageKey(id, ""), TestConsole.START, "moved to BOQ", "BOQ"))
+                .toList());
+
+        assertThat(added).isOne();
+        assertThat(pageByPage("ID:1")).containsExactly(Kind.ACTION, Kind.MOVE, Kind.FAILURE);
     }
 
     @Test
