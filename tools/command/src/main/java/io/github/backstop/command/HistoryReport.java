@@ -78,9 +78,8 @@ final class HistoryReport implements Departures {
 
     private synchronized void send(long untilNanos) {
         for (JSONArray moves = due(untilNanos); !moves.isEmpty(); moves = due(untilNanos)) {
-            if (loginRefused || !post(moves)) {
-                // Nothing is repeated: after a lost answer, that would record a move twice.
-                waiting.clear();
+            if (!loginRefused) {
+                post(moves);
             }
         }
     }
@@ -96,12 +95,14 @@ final class HistoryReport implements Departures {
         return moves;
     }
 
-    private boolean post(JSONArray moves) {
+    /** Nothing is repeated: after a lost answer, that would record a move twice. */
+    private void post(JSONArray moves) {
         try {
             console.post("api/report-moves", "application/json", moves.toString());
             problem = "";
-            return true;
         } catch (IOException | ConsoleRequests.DeniedException | RuntimeException failed) {
+            // A silent console would hold up the command's end once for each further request.
+            waiting.clear();
             loginRefused = failed instanceof ConsoleRequests.LoginRefusedException;
             String sentence = Objects.toString(failed.getMessage(), failed.toString()).replaceFirst("\\.?$", ".");
             if (!problem.equals(sentence)) {
@@ -109,8 +110,8 @@ final class HistoryReport implements Departures {
             }
             problem = sentence;
         } catch (InterruptedException interrupted) {
+            waiting.clear();
             Thread.currentThread().interrupt();
         }
-        return false;
     }
 }
