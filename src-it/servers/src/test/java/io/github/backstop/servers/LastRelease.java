@@ -24,7 +24,7 @@ final class LastRelease {
             if (!Files.exists(zip)) {
                 new Command(sources, "build", "bash", "-eo", "pipefail", "-c", "git -C \"$0\" archive " + COMMIT
                         + " | tar -x; mvn -B -ntp package -Dmaven.test.skip -pl tools/distribution -am",
-                        Path.of("../..").toAbsolutePath()).run();
+                        Path.of("../..").toAbsolutePath()).with(CurrentJava.ENVIRONMENT).run();
             }
         }
         return zip;
