@@ -25,6 +25,7 @@ public final class ExpiryBrowser {
 
     private static final int REVIEW_MILLIS = 250;
     private static final int URGENT_REVIEW_MILLIS = 50;
+    private static final int RECONNECT_MILLIS = 1000;
     /** A handle that reads ahead refuses changed get options (2457). */
     private static final int OPEN = CMQC.MQOO_BROWSE | CMQC.MQOO_NO_READ_AHEAD | CMQC.MQOO_FAIL_IF_QUIESCING;
     private static final int GET = CMQC.MQGMO_UNMARKED_BROWSE_MSG | CMQC.MQGMO_MARK_BROWSE_HANDLE
@@ -47,6 +48,17 @@ public final class ExpiryBrowser {
 
     private void run(MqConnections connections) {
         try (watch) {
+            while (watch.isNeeded() && connectAndBrowse(connections)) {
+                Thread.sleep(RECONNECT_MILLIS);
+            }
+        } catch (InterruptedException ending) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** Returns whether another try may succeed. */
+    private boolean connectAndBrowse(MqConnections connections) {
+        try {
             MQQueueManager connection = source.connect(connections.withoutClientId());
             try {
                 browse(connection.accessQueue(source.name(), OPEN));
@@ -56,10 +68,15 @@ public final class ExpiryBrowser {
         } catch (MQException e) {
             MqFailure failure = MqFailure.of(e);
             AdapterMessage.PROVIDER_ERROR.debug(source.port(), failure.text());
-            if (!failure.isPassing() && watch.isNeeded()) {
+            // On a full channel, another try would take the place that the port needs for its next attempt.
+            if (failure.isPassing() && !failure.isChannelFull()) {
+                return true;
+            }
+            if (watch.isNeeded()) {
                 watch.failed(failure.text());
             }
         }
+        return false;
     }
 
     private void browse(MQQueue queue) throws MQException {

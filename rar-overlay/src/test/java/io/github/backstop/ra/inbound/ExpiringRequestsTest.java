@@ -13,8 +13,10 @@ import io.github.backstop.ra.BackstopActivationSpec;
 import io.github.backstop.ra.server.Ports;
 import io.github.backstop.ra.server.TestNaming;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -131,6 +133,53 @@ class ExpiringRequestsTest extends IbmSite {
 
         passHalfOfTheLifetime();
         awaitProcessed("one", "two");
+    }
+
+    @Tag("adapter")
+    @Test
+    void afterTheBrowserHasLostItsConnection() throws Exception {
+        site.send("bad");
+        site.sendTo("queue:///Q1" + TEN_MINUTES, "one");
+        site.activate(PORT, bean, ExpiringRequestsTest::waitsLong);
+        passHalfOfTheLifetime();
+        awaitProcessed("one");
+        await().until(() -> site.queue("Q1").isSettledAt(1));
+
+        site.queueManager().faults().fail(Verb.MQGET, "Q1", CMQC.MQRC_CONNECTION_BROKEN);
+        await().until(() -> site.calls(Verb.MQGET).stream().anyMatch(call ->
+                call.reason() == CMQC.MQRC_CONNECTION_BROKEN && (call.options() & GetOptions.MARK_BROWSE_HANDLE) != 0));
+        site.queueManager().faults().healAll();
+        site.sendTo("queue:///Q1" + TEN_MINUTES, "two");
+
+        passTimeUntilProcessed("one", "two");
+    }
+
+    @Tag("adapter")
+    @ParameterizedTest
+    @ValueSource(strings = {"SHARE", "NOSHARE"})
+    void onTwoServersEachPassesOnce(String sharing) throws Exception {
+        site.queueManager().mqsc("ALTER QLOCAL(Q1) " + sharing);
+        site.send("bad", "lasting");
+        for (String name : List.of("first", "second")) {
+            ListenerPortMXBean port = site.activate(name, bean, ExpiringRequestsTest::waitsLong);
+            await().until(() -> port.getRolledBack() == 1);
+        }
+        String[] requests = IntStream.range(0, 20).mapToObj(number -> "request " + number).toArray(String[]::new);
+        site.sendTo("queue:///Q1" + TEN_MINUTES, requests);
+
+        passTimeUntilProcessed(requests);
+
+        await().untilAsserted(() -> assertThat(site.bodies("Q1")).containsExactly("bad", "lasting"));
+    }
+
+    /** A new wait reads the lifetimes anew. The queue manager's own time does not skip. */
+    private void passTimeUntilProcessed(String... bodies) {
+        for (int minute = 0; minute < 50 && service.processed.size() < bodies.length; minute++) {
+            int gets = site.calls(Verb.MQGET).size();
+            await().until(() -> site.calls(Verb.MQGET).size() > gets + 1);
+            site.time().skip(Duration.ofMinutes(1));
+        }
+        assertProcessedOnce(bodies);
     }
 
     @Tag("adapter")

@@ -10,6 +10,7 @@ import io.github.backstop.ra.server.AdapterLog;
 import io.github.backstop.ra.server.TestBean;
 import io.github.backstop.ra.server.Wire;
 import jakarta.resource.ResourceException;
+import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
@@ -67,6 +68,18 @@ class FurtherConnectionTest {
 
     private boolean logged(String pattern) {
         return log.lines().stream().anyMatch(line -> line.matches("(?s)" + pattern + ".*"));
+    }
+
+    @Test
+    void aPortThatWaitsWarnsIfItHasNoRoomToWatchForExpiry() throws Exception {
+        start("port", (message, transaction) -> {
+            limitChannel(0);
+            transaction.setRollbackOnly();
+        }, spec -> spec.giveAll(Map.of("retryFor", "86400", "redeliveryDelay", "3600000")));
+
+        site.send("bad");
+
+        await().until(() -> logged("BSTP1745W.*2537"));
     }
 
     @ParameterizedTest
