@@ -16,6 +16,11 @@ case $target in
       printf '\n%s\n%s\n' '# The node id. Keep it, and give it to no other server.' \
         "set configs.config.server-config.$property=$id" >> "$target" ;;
   *)
-    asadmin get "configs.config.$target.$property" > /dev/null 2>&1 ||
-      asadmin set "configs.config.$target.$property=$id" ;;
+    # A get of the property alone would fail in the same way for a missing id and for a domain that does not answer.
+    values=$(asadmin get "configs.config.$target.transaction-service.*") ||
+      { echo "payara-node-id.sh: asadmin cannot read $target, so nothing was changed" >&2; exit 1; }
+    case $values in
+      *"$property="*) ;;
+      *) asadmin set "configs.config.$target.$property=$id" ;;
+    esac ;;
 esac

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class SetupTemplatesTest {
@@ -81,6 +82,21 @@ class SetupTemplatesTest {
         assertThat(first).hasContent(once);
         assertThat(second).content().containsPattern("=120\n#.*\nset .*xa-servername").doesNotContain(line);
         assertThat(nodeId(directory.resolve("misspelt.asadmin"))).isOne();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"exit 1, 1, false", "echo a.transaction-service.property.xa-servername=1, 0, false",
+        "echo a.transaction-service.timeout-in-seconds=0, 0, true"})
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "the script needs a POSIX shell")
+    void aDomainGetsANodeIdOnlyIfItShowsThatItHasNone(String answer, int exitCode, boolean isSet,
+            @TempDir Path directory) throws Exception {
+        String asadmin = "asadmin() ( if [ $1 = set ]; then touch changed; else " + answer + "; fi )\n";
+        String script = Files.readString(setup.resolve("production/payara-node-id.sh"));
+
+        assertThat(new ProcessBuilder("sh", "-c", asadmin + script).directory(directory.toFile()).start().waitFor())
+                .isEqualTo(exitCode);
+
+        assertThat(Files.exists(directory.resolve("changed"))).isEqualTo(isSet);
     }
 
     private static int nodeId(Path file) throws IOException, InterruptedException {
