@@ -7,10 +7,13 @@ import io.github.backstop.description.server.ServerObject;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -53,7 +56,6 @@ record DomainFiles(Domain domain) {
         }
     }
 
-    /** Payara's copy of the archive comes last, so that a kill leaves an adapter that counts as the old one. */
     void replaceAdapter(Deployment adapter, Path archive) throws IOException {
         Path draft = domain.directory().resolve("generated/backstop-adapter");
         delete(draft);
@@ -74,16 +76,29 @@ record DomainFiles(Domain domain) {
         PrivateFiles.copy(archive, adapter.archive().orElseThrow());
     }
 
-    /** The steps for an upgrade up to 0.14.0 replaced the unpacked adapter, and left Payara's copy of the archive. */
-    static Optional<Path> currentArchive(Deployment adapter) throws IOException {
-        if (adapter.archive().isEmpty()) {
+    /**
+     * Returns an archive of what a RAR or a WAR has now. The steps for an upgrade up to 0.14.0 replaced the unpacked
+     * files, and left Payara's copy of the archive. A way back to that copy would mix releases.
+     */
+    static Optional<Path> currentArchive(Deployment deployment) throws IOException {
+        if (deployment.archive().isEmpty() || !Files.isDirectory(deployment.unpacked())) {
             return Optional.empty();
         }
-        try (ZipFile zip = new ZipFile(adapter.archive().get().toFile())) {
+        try (ZipFile zip = new ZipFile(deployment.archive().get().toFile())) {
             boolean same = files(zip).stream().allMatch(entry ->
-                    new File(adapter.unpacked().toFile(), entry.getName()).length() == entry.getSize());
-            return adapter.archive().filter(archive -> same);
+                    new File(deployment.unpacked().toFile(), entry.getName()).length() == entry.getSize());
+            return same ? deployment.archive() : Optional.of(pack(deployment));
         }
+    }
+
+    private static Path pack(Deployment deployment) throws IOException {
+        Path archive = Files.createTempDirectory("backstop-install").resolve(deployment.fileName());
+        archive.getParent().toFile().deleteOnExit();
+        archive.toFile().deleteOnExit();
+        try (FileSystem zip = FileSystems.newFileSystem(archive, Map.of("create", true))) {
+            PathUtils.copyDirectory(deployment.unpacked(), zip.getPath("/"));
+        }
+        return archive;
     }
 
     private static List<? extends ZipEntry> files(ZipFile zip) {

@@ -76,8 +76,8 @@ final class DomainReader {
             case DRIVER -> Optional.of(new DomainFiles(domain).library(name)).filter(Files::exists)
                     .map(jar -> ServerObject.of(Kind.DRIVER, name, Map.of()).withFiles(List.of(jar)));
             case DATA_SOURCE -> xml.jdbcPool(name).map(pool -> ObjectResources.dataSource(name, pool));
-            case CONSOLE, APPLICATION -> Deployment.of(object, deployments)
-                    .map(one -> deployed(object.kind(), name, one));
+            case CONSOLE -> console(object);
+            case APPLICATION -> Deployment.of(object, deployments).map(one -> deployed(Kind.APPLICATION, name, one));
             case FACTORY, DESTINATION, PORT, ACTIVATION -> Optional.empty();
         };
     }
@@ -90,6 +90,15 @@ final class DomainReader {
         List<Path> files = DomainFiles.currentArchive(adapter.get()).stream().toList();
         return Optional.of(ServerObject.of(Kind.ADAPTER, object.name(), xml.resource(ResourceType.ADAPTER_CONFIG,
                 ObjectResources.ADAPTER).map(Resource::properties).orElse(Map.of())).withFiles(files));
+    }
+
+    private Optional<ServerObject> console(ServerObject object) throws IOException {
+        Optional<Deployment> console = Deployment.of(object, deployments);
+        if (console.isEmpty() || !console.get().fileName().endsWith(".war")) {
+            return console.map(ear -> deployed(Kind.CONSOLE, object.name(), ear));
+        }
+        return Optional.of(ServerObject.of(Kind.CONSOLE, object.name(), Map.of())
+                .withFiles(DomainFiles.currentArchive(console.get()).stream().toList()));
     }
 
     private static ServerObject deployed(Kind kind, String name, Deployment deployment) {

@@ -21,6 +21,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.FutureTask;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipFile;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -182,11 +184,21 @@ class PayaraChangesTest extends ShopObjects {
     }
 
     @Test
-    void anAdapterThatWasUnpackedByHandIsNotTakenForItsOldArchive() throws Exception {
-        Files.delete(domain.file(DOMAIN + "applications/backstop/old.jar"));
+    void whatWasUnpackedByHandIsReadInsteadOfItsOldArchive() throws Exception {
+        domain.change(XML, "backstop-no-rar", "backstop-console");
+        domain.deploy("backstop-console", "backstop-console.war", Map.of("old.jar", "1"));
+        for (String name : List.of("backstop", "backstop-console")) {
+            Path unpacked = domain.file(DOMAIN + "applications/" + name);
+            Files.move(unpacked.resolve("old.jar"), Files.createDirectory(unpacked.resolve("lib")).resolve("new.jar"));
+        }
 
-        assertThat(domain.driver().read(objects)).filteredOn(found -> found.kind() == Kind.ADAPTER).singleElement()
-                .satisfies(adapter -> assertThat(adapter.files()).isEmpty());
+        assertThat(domain.driver().read(objects))
+                .filteredOn(found -> found.kind() == Kind.ADAPTER || found.kind() == Kind.CONSOLE).hasSize(2)
+                .allSatisfy(found -> assertThat(found.files()).singleElement().satisfies(archive -> {
+                    try (ZipFile zip = new ZipFile(archive.toFile())) {
+                        assertThat(zip.stream().map(ZipEntry::getName)).containsOnly("lib/", "lib/new.jar");
+                    }
+                }));
     }
 
     @Test
