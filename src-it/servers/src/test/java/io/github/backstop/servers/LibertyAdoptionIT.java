@@ -51,6 +51,7 @@ class LibertyAdoptionIT {
                 assertThat(console.run("ports")).containsPattern("PricePort +(?i)started"));
         console.run("stop PricePort");
         shop.queues().publish("prices", "7");
+        MigratedJobs jobs = new MigratedJobs(shop, httpPort);
         shop.change(SERVER + "/server.xml", "maximumSessions=\"5\"", "maximumSessions=\"4\"");
         migrated.run("mv out old; \"$NEW\"/bin/backstop migrate cell out --profile production; "
                 + "cp old/node1.server1/secrets.env " + MigratedShop.OUTPUT);
@@ -70,6 +71,7 @@ class LibertyAdoptionIT {
         assertThat(console.run("history --json --to " + adoption)).contains("PricePort");
         console.run("start PricePort");
         await().untilAsserted(() -> assertThat(shop.database().query("select body from price")).containsExactly("7"));
+        jobs.finish();
         await().pollInterval(Duration.ofSeconds(2)).untilAsserted(() -> assertThat(console.run("check"))
                 .contains("Passed: 0 errors and 0 warnings for 3 ports", "adapter " + Installation.RELEASE));
         assertThat(migrated.run(install)).contains("Nothing to change.").doesNotContain("Keep ");
@@ -94,6 +96,7 @@ class LibertyAdoptionIT {
         assertThat(shop.run(install + " || true")).contains("Nothing was changed", "adapter backstop: the server has");
         assertThat(shop.run(install + " --overwrite || true")).contains("its own that sets OPERATOR_PASSWORD");
         shop.run("sed -i /^OPERATOR_PASSWORD=/d " + SERVER + "/server.env");
+        FailedAdoption.assertGoesBack(shop, DescribedShop.FILE, shop::run, install + " --overwrite", console);
         assertThat(shop.run(install + " --overwrite")).contains("LP.ORDERS: Stopped by OPERATOR");
 
         assertThat(shop.file(SERVER + "/server.xml")).content().contains("id=\"backstopFactory\"")

@@ -43,6 +43,10 @@ class PayaraAdoptionIT {
                     .doesNotContain("-secret");
             assertThat(payara.domainXml()).isEqualTo(before);
             shop.change("backstop.yaml", "    name: shop", "    poolSize: 47\n    name: shop");
+            // as after an upgrade by an earlier manual, which replaced only the unpacked files
+            shop.run("for copy in \"$DOMAIN\"/applications/__internal/backstop*/*.[rw]ar; do "
+                    + "cp invoices.jar \"$copy\"; done");
+            FailedAdoption.assertGoesBack(shop, "backstop.yaml", payara::run, install + " --overwrite", console);
             assertThat(payara.run(install + " --overwrite")).contains("LP.ORDERS: Stopped by OPERATOR");
 
             assertThat(names(payara)).isEqualTo(names);
@@ -80,6 +84,7 @@ class PayaraAdoptionIT {
             await().untilAsserted(() -> assertThat(console.run("ports")).containsPattern("PricePort +(?i)started"));
             console.run("stop PricePort");
             shop.queues().publish("prices", "7");
+            MigratedJobs jobs = new MigratedJobs(shop, payara.httpPort());
             migrated.run("mv out old; \"$NEW\"/bin/backstop migrate cell out --profile production; "
                     + "cp old/node1.server1/secrets.env " + MigratedShop.OUTPUT);
             String names = names(payara);
@@ -101,6 +106,7 @@ class PayaraAdoptionIT {
             console.run("start PricePort");
             await().untilAsserted(() ->
                     assertThat(shop.database().query("select body from price")).containsExactly("7"));
+            jobs.finish();
             assertUpgraded(payara, console, install);
         }
     }

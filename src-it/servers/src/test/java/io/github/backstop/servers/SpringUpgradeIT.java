@@ -71,7 +71,7 @@ class SpringUpgradeIT {
             await().untilAsserted(() -> assertThat(shop.queues().depth("CONFIRMATIONS")).isOne());
             delete = console.deleteFailed("--fleet " + shop.queues().id(BACKOUT, "unwanted"));
             console.run("stop-everywhere ORDERS");
-            move = new UnfinishedJob(shop, console, "--fleet");
+            move = new UnfinishedJob(shop, console, BACKOUT, "--fleet");
         }
         shop.queues().send("ORDERS", List.of("2"));
 

@@ -9,23 +9,24 @@ import org.json.JSONObject;
 
 /** A move that the last release begins so slowly that the upgrade interrupts it after its first message. */
 final class UnfinishedJob {
-    private static final String BACKOUT = "ORDERS.BOQ";
     private static final String TARGET = "PARKED";
     private static final List<String> TEXTS = List.of("parked first", "parked second");
 
     private final Installation shop;
+    private final String backout;
     private final String id;
 
     /** @param scope {@code --fleet} if the port runs on another server than the console, or else empty */
-    UnfinishedJob(Installation shop, ConsoleAccess console, String scope) {
+    UnfinishedJob(Installation shop, ConsoleAccess console, String backout, String scope) {
         this.shop = shop;
+        this.backout = backout;
         ClientQueues queues = shop.queues();
         queues.mqsc("""
                 DEFINE QLOCAL(PARKED)
                 SET AUTHREC PROFILE('PARKED') OBJTYPE(QUEUE) PRINCIPAL('orders') AUTHADD(INQ,PUT,PASSALL)
                 """);
-        queues.send(BACKOUT, TEXTS);
-        List<String> ids = TEXTS.stream().map(text -> queues.id(BACKOUT, text)).toList();
+        queues.send(backout, TEXTS);
+        List<String> ids = TEXTS.stream().map(text -> queues.id(backout, text)).toList();
         await().untilAsserted(() -> assertThat(console.run("failed-messages --json " + scope)).contains(ids));
         id = new JSONObject(shop.run("bin/backstop move-failed --json --no-wait --per-second 0.001 --target " + TARGET
                 + " " + scope + " " + String.join(" ", ids) + " 2>/dev/null")).getString("id");
@@ -41,7 +42,7 @@ final class UnfinishedJob {
 
         assertThat(state(console).toMap()).containsEntry("state", "DONE").containsEntry("done", TEXTS.size());
         assertThat(shop.queues().texts(TARGET)).isEqualTo(TEXTS);
-        assertThat(shop.queues().texts(BACKOUT)).doesNotContainAnyElementsOf(TEXTS);
+        assertThat(shop.queues().texts(backout)).doesNotContainAnyElementsOf(TEXTS);
     }
 
     /** The command exits with 1 for a job that has ended early. */

@@ -161,7 +161,7 @@ class UpgradeIT {
         assertThat(console.run("servers")).contains(VERSION);
         stopAndSend(console, "meanwhile");
         jobs.run(console);
-        move = new UnfinishedJob(shop, console, "");
+        move = new UnfinishedJob(shop, console, "ORDERS.BOQ", "");
     }
 
     private void stopAndSend(ConsoleAccess console, String body) throws Exception {

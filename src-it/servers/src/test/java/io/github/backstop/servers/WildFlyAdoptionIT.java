@@ -49,6 +49,7 @@ class WildFlyAdoptionIT {
                 assertThat(console().run("ports")).containsPattern("PricePort +(?i)started"));
         console().run("stop PricePort");
         shop.queues().publish("prices", "7");
+        MigratedJobs jobs = new MigratedJobs(shop, 8080 + offset);
         List<String> names = recoveryNames();
 
         migrated.run("mv out old; \"$NEW\"/bin/backstop migrate cell out --profile production; "
@@ -68,6 +69,7 @@ class WildFlyAdoptionIT {
         await().atMost(ServerProcess.LONGEST_START).untilAsserted(() ->
                 assertThat(shop.database().query("select body from payment")).containsExactly("8"));
         assertThat(shop.database().inDoubt()).isEmpty();
+        jobs.finish();
         awaitACleanCheck();
         assertThat(migrated.run(migrated.install("wildfly"))).contains("Nothing to change.").doesNotContain("Keep ");
     }
@@ -92,6 +94,7 @@ class WildFlyAdoptionIT {
         assertThat(shop.run(install + " || true")).contains("Nothing was changed", "adapter backstop: the server has");
         assertThat(shop.run(install + " --overwrite -- -Djboss.tx.node.id=other || true")).contains("node id shop-1");
         Instant adoption = Instant.now();
+        FailedAdoption.assertGoesBack(shop, DescribedShop.FILE, shop::run, install + " --overwrite", console());
         assertThat(shop.run(install + " --overwrite")).contains("LP.ORDERS: Stopped by OPERATOR");
 
         assertThat(recoveryNames()).isEqualTo(names);
