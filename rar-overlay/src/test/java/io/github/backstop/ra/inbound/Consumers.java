@@ -38,10 +38,9 @@ enum Consumers {
         };
     }
 
-    /** With several sessions, AUTO chooses by the queue. A port with rules of its own needs AUTO to apply them. */
+    /** AUTO chooses by the queue. A port with rules of its own needs AUTO to apply them. */
     private static boolean mayGetBackstopsConsumer(BackstopActivationSpec spec) {
-        return spec.getMaximumSessions() != null && !spec.getMaximumSessions().equals("1")
-                && Stream.of(spec.getEngine(), spec.getBackoutThreshold(), spec.getBackoutRequeueQueue(),
-                        spec.getProfile(), spec.getRetryFor(), spec.getRedeliveryDelay()).allMatch(Objects::isNull);
+        return Stream.of(spec.getEngine(), spec.getBackoutThreshold(), spec.getBackoutRequeueQueue(),
+                spec.getProfile(), spec.getRetryFor(), spec.getRedeliveryDelay()).allMatch(Objects::isNull);
     }
 }

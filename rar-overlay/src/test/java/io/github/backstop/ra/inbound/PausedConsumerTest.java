@@ -14,9 +14,11 @@ import io.github.backstop.ra.mq.MqConnections;
 import io.github.backstop.ra.server.AdapterLog;
 import io.github.backstop.ra.server.Ports;
 import io.github.backstop.ra.server.TestBean;
+import io.github.backstop.ra.server.Wire;
 import io.github.backstop.testing.Waits;
 import jakarta.resource.ResourceException;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -108,10 +110,63 @@ class PausedConsumerTest extends MoverFixture {
         release.complete(null);
 
         assertWholeOnBackoutQueue(1);
-        send(Source.EXCLUSIVE, marked(Original.text("next"), GOOD));
-        await().until(() -> port.getCommitted() == 1);
+        assertGoesOn(Source.EXCLUSIVE, port);
         assertThat(standby.isStandby()).isTrue();
         assertThat(List.of(port, standby)).allMatch(each -> each.getProblem().isEmpty());
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"EXCLUSIVE", "DURABLE"})
+    @Tag("adapter")
+    void anOperatorsStopDuringThePauseLosesNoHeader(Source source) throws Exception {
+        ListenerPortMXBean port = start(source, Failure.SLOW_ROLLBACK, 1, "-1");
+        pauseForAMove(source);
+
+        port.stop();
+        release.complete(null);
+        Ports.awaitState("port", "STOPPED");
+        port.start();
+
+        assertWholeOnBackoutQueue(1);
+        assertGoesOn(source, port);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"EXCLUSIVE", "DURABLE"})
+    @Tag("adapter")
+    void aRefusedMoveGoesWholeToTheDeadLetterQueue(Source source) throws Exception {
+        ListenerPortMXBean port = start(source, Failure.SLOW_ROLLBACK, 1, "-1");
+        pauseForAMove(source);
+
+        site.queueManager().mqsc("ALTER QLOCAL(BOQ) PUT(DISABLED)");
+        release.complete(null);
+
+        assertWholeOn("DLQ", 1);
+        assertGoesOn(source, port);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"EXCLUSIVE", "DURABLE"})
+    @Tag("adapter")
+    void connectionsThatAreLostDuringThePauseLoseNoHeader(Source source) throws Exception {
+        try (Wire wire = new Wire(site.queueManager().port())) {
+            site.adapter().setPort(String.valueOf(wire.port()));
+            ListenerPortMXBean port = start(source, Failure.SLOW_ROLLBACK, 1, "-1");
+            pauseForAMove(source);
+
+            wire.cut();
+            release.complete(null);
+            Ports.awaitState("port", "RECOVERING");
+            site.time().skip(Duration.ofHours(1));
+
+            assertWholeOnBackoutQueue(1);
+            assertGoesOn(source, port);
+        }
+    }
+
+    private void assertGoesOn(Source source, ListenerPortMXBean port) throws Exception {
+        send(source, marked(Original.text("next"), GOOD));
+        await().until(() -> port.getCommitted() == 1);
     }
 
     /** Only one consumer can have it, so the two servers change places. */
@@ -178,8 +233,12 @@ class PausedConsumerTest extends MoverFixture {
     }
 
     private void assertWholeOnBackoutQueue(int count) {
-        await().until(() -> site.queue("BOQ").isSettledAt(count));
-        assertThat(on("BOQ")).map(moved -> new String(moved.data(), StandardCharsets.ISO_8859_1))
+        assertWholeOn("BOQ", count);
+    }
+
+    private void assertWholeOn(String queue, int count) {
+        await().until(() -> site.queue(queue).isSettledAt(count));
+        assertThat(on(queue)).map(moved -> new String(moved.data(), StandardCharsets.ISO_8859_1))
                 .allMatch(data -> data.contains("SAPH") || data.contains(FOLDER));
     }
 
