@@ -21,7 +21,8 @@ final class FailedAdoption {
         new Archive().classes("", FailingStartBean.class).write(shop.file(file).resolveSibling("broken.jar"));
         shop.change(file, APPLICATIONS, WITH_A_BROKEN_ONE);
 
-        assertThat(shell.apply(install + " || true")).endsWith("back at its earlier set-up.\n");
+        assertThat(shell.apply(install + " || true")).contains("back at its earlier set-up.")
+                .doesNotContain("do not work");
 
         await().untilAsserted(() -> assertThat(console.attempt("check").out())
                 .contains("adapter " + LastRelease.VERSION, "console " + LastRelease.VERSION));

@@ -39,7 +39,7 @@ final class MigratedJobs {
         assertThat(shop.queues().depth(TRASH)).isZero();
 
         await().untilAsserted(() -> assertThat(console.run("failed-messages --json")).contains(deletedId));
-        console.run("resend-failed " + deletedId);
+        console.run("resend-failed --origin PaymentPort " + deletedId);
         await().untilAsserted(() ->
                 assertThat(shop.database().query("select body from payment")).containsOnlyOnce(DELETED));
     }

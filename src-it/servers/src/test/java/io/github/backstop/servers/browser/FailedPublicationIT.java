@@ -15,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -29,6 +30,7 @@ class FailedPublicationIT {
 
     private static final List<String> SUBSCRIBERS = List.of("BILLING", "ARCHIVE");
     private static final String ROWS = "main tbody tr";
+    private static final Pattern GRANT = Pattern.compile("SET AUTHREC .*? AUTHADD\\([A-Z,]+\\)");
     private static final String OTHER_OBJECTS = """
             DEFINE CHANNEL(APP) CHLTYPE(SVRCONN)
             SET AUTHREC OBJTYPE(QMGR) PRINCIPAL('app') AUTHADD(CONNECT,INQ)
@@ -60,6 +62,16 @@ class FailedPublicationIT {
             browser.visit(server.console());
             browser.type("#user", ShippedServer.OPERATOR);
             browser.type("#password", AccentedPort.PASSWORD, Keys.ENTER);
+            browser.awaitText(".heading", "2 stopped");
+            for (String name : SUBSCRIBERS) {
+                browser.visit(server.console() + "port?name=LP." + name);
+                browser.awaitText("main", "SET AUTHREC");
+                queueManager.mqsc(GRANT.matcher(browser.texts("main").get(0)).results().findFirst().orElseThrow()
+                        .group());
+                browser.click("[data-action=start]");
+                browser.awaitText(".heading", "Started");
+            }
+            browser.visit(server.console());
             browser.awaitText(".heading", "4 ports, all started");
 
             Path outage = Files.createFile(directory.resolve("BILLING/outage"));
