@@ -4,11 +4,14 @@ package io.github.backstop.ra.inbound;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.ibm.mq.constants.CMQC;
 import io.github.backstop.port.management.ListenerPortMXBean;
+import io.github.backstop.qmgr.record.Verb;
 import io.github.backstop.ra.server.AdapterLog;
 import io.github.backstop.ra.server.Ports;
 import io.github.backstop.ra.server.TestBean;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -130,12 +133,49 @@ class AlteredQueueTest extends MoverFixture {
         }
     }
 
+    @Test
+    @Tag("adapter")
+    void twoServersFollowAChangeAndItsUndoing() throws Exception {
+        alter("BOTHRESH(3)");
+        List<ListenerPortMXBean> ports = List.of(start(Map.of()), start("other", Map.of()));
+
+        alter("BOTHRESH(0)");
+        put("Q1", WHOLE);
+        await().until(() -> ports.stream().allMatch(port -> port.getRolledBack() > 3) || site.depth("BOQ") > 0);
+        assertThat(on("BOQ")).isEmpty();
+
+        alter("BOTHRESH(3)");
+        await().until(() -> site.queue("BOQ").isSettledAt(1));
+        site.awaitEmpty("Q1");
+        assertThat(ports).allMatch(port -> port.getStoppedBy().isEmpty());
+    }
+
+    @Test
+    @Tag("adapter")
+    void anInquiryThatHasLostItsConnectionIsRepeated() throws Exception {
+        ListenerPortMXBean port = start(Map.of());
+        put("Q1", WHOLE);
+        await().until(() -> port.getRolledBack() > 0);
+        site.queueManager().faults().fail(Verb.MQINQ, "Q1", CMQC.MQRC_CONNECTION_BROKEN);
+        await().until(() -> site.calls(Verb.MQINQ).stream()
+                .anyMatch(call -> call.reason() == CMQC.MQRC_CONNECTION_BROKEN));
+        site.queueManager().faults().healAll();
+
+        alter("BOTHRESH(3)");
+
+        assertWholeOn("BOQ");
+    }
+
     private ListenerPortMXBean start(Map<String, String> values) throws Exception {
+        return start("port", values);
+    }
+
+    private ListenerPortMXBean start(String name, Map<String, String> values) throws Exception {
         Map<String, String> all = new HashMap<>(values);
         if (!all.containsKey("profile")) {
             all.put("maximumRetries", "-1");
         }
-        ListenerPortMXBean port = site.start("port", failing, spec -> spec.giveAll(all));
+        ListenerPortMXBean port = site.start(name, failing, spec -> spec.giveAll(all));
         await().until(() -> !port.isStarting());
         return port;
     }

@@ -11,6 +11,7 @@ import io.github.backstop.ra.mq.MqConnections;
 import io.github.backstop.ra.server.AdapterLog;
 import io.github.backstop.ra.server.Ports;
 import io.github.backstop.ra.server.TestBean;
+import io.github.backstop.ra.server.Wire;
 import jakarta.jms.Connection;
 import jakarta.jms.JMSException;
 import jakarta.jms.MessageProducer;
@@ -105,6 +106,30 @@ class UngrantedSubscriberTest {
 
         port.stop();
         await().until(() -> site.subscriptions(TOPIC) == 0);
+    }
+
+    @Test
+    void itSubscribesOnceAgainAfterALostConnectionAndAfterAStop() throws Exception {
+        try (Wire wire = new Wire(site.queueManager().port()); AdapterLog log = new AdapterLog("io.github.backstop")) {
+            site.adapter().setPort(String.valueOf(wire.port()));
+            ListenerPortMXBean port = site.subscribe("topic", TestBean.transacted("bean", failsAtBad), TOPIC,
+                    sessions(4).andThen(spec -> spec.setRecoveryInterval("1")));
+
+            wire.cut();
+            await().until(() -> log.lines().stream().anyMatch(line -> line.startsWith("BSTP0002I")));
+            await().untilAsserted(() -> assertThat(site.subscriptions(TOPIC)).isOne());
+            publish(List.of("after the break"));
+            await().until(() -> port.getCommitted() == 1);
+            assertThat(processed.remove()).isEqualTo("after the break");
+
+            port.stop();
+            await().until(() -> port.getState().equals("STOPPED") && site.subscriptions(TOPIC) == 0);
+            port.start();
+            await().until(() -> !port.isStarting() && site.subscriptions(TOPIC) == 1);
+
+            assertEachArrivesOnceOrIsMoved(port, 4);
+            site.deactivateAll();
+        }
     }
 
     @Test

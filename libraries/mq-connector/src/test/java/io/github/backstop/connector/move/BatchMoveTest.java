@@ -14,6 +14,7 @@ import io.github.backstop.qmgr.record.Verb;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.FutureTask;
 import java.util.function.IntConsumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -110,6 +111,32 @@ class BatchMoveTest {
         backlog.other().accessQueue("FROM", CMQC.MQOO_INPUT_SHARED);
         moveAll("FROM");
         assertThat(units).hasSize(10);
+    }
+
+    @Test
+    void twoMoversOfTheSameMessagesMoveEachOnce() throws Exception {
+        backlog.fill(200);
+        try (OperatorQueue one = backlog.open("FROM");
+                OperatorQueue other = new OperatorQueue(backlog.other(), "FROM", QueueCursor.INPUT)) {
+            List<Move> ownMoves = plan(one);
+            List<Move> moves = plan(other);
+            List<MoveResult> othersResults = new ArrayList<>();
+            FutureTask<Void> second = new FutureTask<>(() -> {
+                while (othersResults.size() < moves.size()) {
+                    othersResults.addAll(other.moveFirst(moves.subList(othersResults.size(), moves.size()), List::of));
+                }
+                return null;
+            });
+            new Thread(second).start();
+
+            moveAll(one, ownMoves);
+            second.get();
+
+            results.addAll(othersResults);
+        }
+        assertThat(results).filteredOn(MoveResult.Moved.class::isInstance).hasSize(200);
+        assertThat(backlog.numbersOn("TO")).containsExactlyInAnyOrderElementsOf(range(0, 200));
+        assertThat(backlog.on("FROM")).isEmpty();
     }
 
     @Test
