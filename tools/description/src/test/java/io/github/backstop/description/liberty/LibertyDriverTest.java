@@ -52,10 +52,9 @@ class LibertyDriverTest {
                 """);
     }
 
-    @Test
-    void eachKindOfObjectIsReadAsItWasWrittenAndCanBeRemoved() throws Exception {
+    private List<ServerObject> oneOfEachKind() throws IOException {
         Path jar = Files.writeString(home.resolve("any.jar"), "content");
-        List<ServerObject> objects = List.of(PORT, FACTORY, setting("feature mdb-4.0", Map.of()),
+        return List.of(PORT, FACTORY, setting("feature mdb-4.0", Map.of()),
                 setting("transaction", Map.of("recoverOnStartup", "true")),
                 setting("JNDI string shop/limit", Map.of("value", "42")),
                 setting("system property shop.mode", Map.of("value", "a=b")),
@@ -71,6 +70,28 @@ class LibertyDriverTest {
                 ServerObject.of(Kind.DATA_SOURCE, "jdbc/shop", Map.of("poolName", "shop", "class", "a.XA", "xa", "true",
                         "drivers", "${server.config.dir}/drivers/a.jar", "poolSize", "5", "user", "shop"))
                         .withFiles(List.of(jar)));
+    }
+
+    /** Release 0.15.0 wrote these files. Never change them. */
+    @Test
+    void aStoredConfigurationIsReadWhole() throws Exception {
+        for (String name : List.of("defaults/backstop.xml", "defaults/jvm.options")) {
+            PrivateFiles.copy(Path.of("src/test/resources/released/0.15.0/liberty", name),
+                    server.resolve("configDropins/" + name));
+        }
+        Files.writeString(server.resolve("server.xml"), "<server/>");
+        for (String archive : List.of("backstop.rar", "backstop-no-rar.ear", "apps/shop.ear", "drivers/a.jar")) {
+            PrivateFiles.write(server.resolve(archive), "content");
+        }
+        List<ServerObject> objects = oneOfEachKind();
+
+        assertThat(driver().read(objects)).usingRecursiveFieldByFieldElementComparatorIgnoringFields("files")
+                .containsExactlyInAnyOrderElementsOf(objects);
+    }
+
+    @Test
+    void eachKindOfObjectIsReadAsItWasWrittenAndCanBeRemoved() throws Exception {
+        List<ServerObject> objects = oneOfEachKind();
 
         apply(objects.stream().map(object -> new Change(Optional.empty(), Optional.of(object), true)).toList());
 

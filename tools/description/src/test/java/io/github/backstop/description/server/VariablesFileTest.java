@@ -48,11 +48,13 @@ class VariablesFileTest {
                 .containsExactly("FIRST=ä", "MQ_USER=orders", "MQ_PASSWORD=" + VALUE, "LAST=1");
     }
 
-    /** Release 0.10.0 wrote these files. Never change them. */
+    /** Those releases wrote these files. Never change them. */
     @ParameterizedTest
-    @CsvSource({"server.env, false, MQ_PASSWORD=new", "standalone.conf, true, export MQ_PASSWORD='new'"})
+    @CsvSource({"0.10.0/server.env, false, MQ_PASSWORD=new", "0.10.0/standalone.conf, true, export MQ_PASSWORD='new'",
+        "0.15.0/liberty/server.env, false, MQ_PASSWORD=new",
+        "0.15.0/wildfly/standalone.conf, true, export MQ_PASSWORD='new'"})
     void aStoredFileKeepsItsOtherValues(String name, boolean shell, String changed) throws Exception {
-        Path file = Files.copy(Path.of("src/test/resources/released/0.10.0", name), directory.resolve(name));
+        Path file = Files.copy(Path.of("src/test/resources/released", name), directory.resolve("variables"));
         List<String> others = Files.readAllLines(file).stream()
                 .filter(line -> !line.startsWith("#") && !line.contains("MQ_PASSWORD")).toList();
 
