@@ -51,7 +51,6 @@ class LibertyAdoptionIT {
                 assertThat(console.run("ports")).containsPattern("PricePort +(?i)started"));
         console.run("stop PricePort");
         shop.queues().publish("prices", "7");
-        MigratedJobs jobs = new MigratedJobs(shop, httpPort);
         shop.change(SERVER + "/server.xml", "maximumSessions=\"5\"", "maximumSessions=\"4\"");
         migrated.run("mv out old; \"$NEW\"/bin/backstop migrate cell out --profile production; "
                 + "cp old/node1.server1/secrets.env " + MigratedShop.OUTPUT);
@@ -61,6 +60,8 @@ class LibertyAdoptionIT {
                 "port OrderPort: the server has maximumSessions: 4, and the file has maximumSessions: 5");
         shop.change(FILE, "maximumSessions: 5", "maximumSessions: 4");
         assertThat(migrated.run(install + " --dry-run")).contains("Change adapter backstop (restarts the server)");
+        // Not earlier, because the edit of server.xml restarts the console, which then finishes the move.
+        MigratedJobs jobs = new MigratedJobs(shop, httpPort);
         migrated.killDuringAPrepare(this::killTheServer);
         Instant adoption = Instant.now();
         assertThat(migrated.run(install + " || true")).contains("cannot see whether");
