@@ -19,13 +19,17 @@ import io.github.backstop.port.failure.IdSearch;
 import io.github.backstop.qmgr.record.Verb;
 import io.github.backstop.ra.server.Ports;
 import io.github.backstop.testing.Waits;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
+import javax.management.MBeanServer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -237,6 +241,40 @@ class AllQueuesSearchTest extends Incident {
         stoppedPort("ORDERS");
 
         assertThat(console.notice("GET /waiting-messages?port=LP.ORDERS&text=ORD-1")).contains("backstop search");
+    }
+
+    /** The page would go on asking, and each request after the result starts another search of all queues. */
+    @Test
+    @Tag("console")
+    void aFinishedSearchStandsStillWhileTheIndexIsBusy() throws Exception {
+        stoppedPort("ORDERS");
+        Thread test = Thread.currentThread();
+        AtomicBoolean slow = new AtomicBoolean();
+        CompletableFuture<Void> released = new CompletableFuture<>();
+        MBeanServer ports = (MBeanServer) Proxy.newProxyInstance(getClass().getClassLoader(),
+                new Class<?>[] {MBeanServer.class}, (self, method, arguments) -> {
+                    if (slow.get() && !Thread.currentThread().equals(test)) {
+                        Waits.join(released);
+                    }
+                    try {
+                        return method.invoke(MBEANS, arguments);
+                    } catch (InvocationTargetException e) {
+                        throw e.getCause();
+                    }
+                });
+        try (TestServer busy = new TestServer(ports, journal, Files.createDirectory(directory.resolve("busy")))) {
+            FailedMessages failed = busy.failures.messages();
+            MessageQuery query = MessageQuery.ALL.withContent("", "ORD-1", "");
+            await().until(() -> failed.page(query, "", 50, OPERATOR).search().orElseThrow().state() == JobState.DONE);
+            try {
+                slow.set(true);
+                await().pollInSameThread().until(() -> failed.overview().freshness().indexing());
+
+                assertThat(failed.page(query, "", 50, OPERATOR).freshness().indexing()).isFalse();
+            } finally {
+                released.complete(null);
+            }
+        }
     }
 
     @Test

@@ -7,6 +7,7 @@ import io.github.backstop.console.failures.FailureGroup;
 import io.github.backstop.console.failures.FailureGroups;
 import io.github.backstop.console.failures.FailureOverview;
 import io.github.backstop.console.failures.Freshness;
+import io.github.backstop.console.failures.JobState;
 import io.github.backstop.console.failures.Location;
 import io.github.backstop.console.failures.MessagePage;
 import io.github.backstop.console.failures.MessageQuery;
@@ -193,6 +194,10 @@ public final class IndexedFailedMessages implements FailedMessages {
         Search search = searching.get();
         search.await(SHORT_SEARCH);
         SearchProgress progress = search.progress();
+        if (progress.state() != JobState.RUNNING) {
+            // A later pass of the index adds nothing to this result, and asking again would repeat the search.
+            freshness = new Freshness(freshness.checkedAt(), false, freshness.warnings());
+        }
         filter = selector.filter(query).within(search.matches()); // the search has refreshed the index
         return search.result(pageOf(index.page(filter, cursor, size), Optional.of(progress), freshness));
     }
