@@ -27,9 +27,10 @@ class AlteredQueueTest extends MoverFixture {
     private final TestBean failing = TestBean.transacted("bean", (message, transaction) ->
             transaction.setRollbackOnly());
 
+    /** Each session can fail once while the port asks, so a lower threshold is safe only above their number. */
     @ParameterizedTest
-    @CsvSource({"0, 3, 1, 0", "0, 3, 5, 0", "0, 3, 1, 200", "5, 3, 1, 0", "5, 3, 5, 0", "5, 1, 1, 0", "2, 4, 5, 0",
-        "5, 3, 5, 200"})
+    @CsvSource({"0, 3, 1, 0", "0, 3, 2, 0", "0, 3, 1, 200", "5, 3, 1, 0", "5, 3, 2, 0", "5, 1, 1, 0", "2, 4, 5, 0",
+        "5, 3, 2, 200"})
     @Tag("adapter")
     void theNextPoisonMessageIsMovedWholeAtTheNewThreshold(int before, int after, String sessions, String nonAsf)
             throws Exception {

@@ -44,10 +44,9 @@ class MoveCostTest {
         site.adapter().setQueueWatchInterval("0");
         ListenerPortMXBean port = site.start("port",
                 TestBean.transacted("bean", (message, transaction) -> transaction.setRollbackOnly()),
-                consumer.with(spec -> {
+                consumer.with(spec -> spec.setMaximumRetries("-1")).andThen(spec -> {
                     spec.setNonASFTimeout(consumer == Consumers.NON_ASF ? "600000" : null);
                     spec.setEngine(engine);
-                    spec.setMaximumRetries("-1");
                 }));
         await().until(() -> !port.isStarting());
         anotherRun();
@@ -82,6 +81,14 @@ class MoveCostTest {
         await().untilAsserted(() -> assertThat(anotherRun()).anySatisfy(calls -> assertThat(calls)
                 .hasSizeLessThanOrEqualTo(roundTrips)
                 .doesNotContain(Verb.MQCONN, Verb.MQOPEN, Verb.MQINQ, Verb.MQCLOSE)));
+    }
+
+    @Test
+    void ibmsConsumerOnAnExclusiveQueueCostsMore() throws Exception {
+        site.queueManager().mqsc("ALTER QLOCAL(Q1) DEFSOPT(EXCL)");
+        moveRun(Consumers.ASF, null);
+
+        await().untilAsserted(() -> assertThat(anotherRun()).anyMatch(calls -> calls.size() <= 25));
     }
 
     @Test
