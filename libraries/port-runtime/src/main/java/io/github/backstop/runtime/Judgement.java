@@ -238,7 +238,7 @@ record Judgement(GuardedState guarded, Consumer consumer, PortOutages outages, F
         } else if (record.mode().isOrdered() && !outages.isPaused()) {
             outages.begin(failure, suspect, false, 0);
         } else if (outages.isPaused() && consumer.current() != null) {
-            consumer.current().trials.forEach(trial -> trial.giveUp(Trial.Result.STILL_FAILING));
+            outages.giveUpAttempt();
         }
     }
 

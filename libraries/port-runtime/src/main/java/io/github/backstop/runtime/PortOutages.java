@@ -381,6 +381,14 @@ public final class PortOutages {
         }
     }
 
+    /** A wrapped adapter would offer a refused message again and again, until the next tick ends the attempt. */
+    void giveUpAttempt() {
+        consumer.current().trials.forEach(trial -> trial.giveUp(Trial.Result.STILL_FAILING));
+        if (!consumer.canFetch()) {
+            review();
+        }
+    }
+
     /** Ends the attempt once the consumers of all beans have opened and finished their trials. */
     private void review() {
         Activation current = consumer.current();

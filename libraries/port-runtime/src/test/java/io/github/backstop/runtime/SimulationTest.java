@@ -40,6 +40,12 @@ class SimulationTest {
         run(371, 1, directory);
     }
 
+    /** In this history, two messages are suspected of a crash, and a wrapped adapter offers both. */
+    @Test
+    void aSuspectThatMustWaitItsTurnIsNotOfferedAgainAtOnce(@TempDir Path directory) {
+        run(149, 1, directory);
+    }
+
     private static void run(long first, long seeds, Path directory) {
         List<String> failures = new ArrayList<>();
         for (long seed = first; seed < first + seeds; seed++) {
