@@ -11,6 +11,7 @@ import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.regex.Matcher;
 
 /** A single Payara with an installation's production set-up, through any number of starts. */
 final class ProductionPayara implements AutoCloseable {
@@ -42,7 +43,8 @@ final class ProductionPayara implements AutoCloseable {
             return;
         }
         httpPort = FreePorts.one();
-        shop.run(shop.page("guide/production.md", "Payara Micro").get(0).replace("sh setup/", "sh \"$NEW\"/setup/"));
+        shop.run(shop.page("guide/production.md", "Payara Micro").get(0)
+                .replaceFirst("^sh ", Matcher.quoteReplacement("sh \"$NEW\"/")));
         Files.createSymbolicLink(shop.file("payara-micro.jar"),
                 kind == Kind.MICRO_7 ? Payara7.jar() : Site.server("payara-micro.jar"));
         shop.putOnPath(kind == Kind.MICRO_7 ? Payara7.java().getParent()
