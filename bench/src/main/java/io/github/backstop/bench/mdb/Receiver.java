@@ -46,13 +46,12 @@ record Receiver(Kind kind, int sessions, String queue, Map<String, String> setti
         String count = Integer.toString(sessions);
         all.putAll(kind == Kind.ACTIVEMQ ? Map.of("maxSessions", count)
                 : Map.of("maximumSessions", count, "maximumRetries", "-1", "listenerPort", queue));
-        if (kind == Kind.PRODUCTION) {
-            all.put("profile", "production");
-        } else if (kind == Kind.BACKSTOP) {
-            all.put("engine", "BACKSTOP");
-        } else if (kind == Kind.NON_ASF) {
-            all.put("nonASFTimeout", "600000");
-        }
+        all.putAll(switch (kind) {
+            case PRODUCTION -> Map.of("profile", "production");
+            case BACKSTOP -> Map.of("engine", "BACKSTOP");
+            case NON_ASF -> Map.of("nonASFTimeout", "600000");
+            default -> Map.of();
+        });
         return all;
     }
 }
