@@ -74,9 +74,9 @@ abstract class PayaraRecoveryContract {
 
         ConsoleAccess console = server.console();
         await().pollInterval(Duration.ofSeconds(1)).untilAsserted(() ->
-                assertThat(console.attempt("show LP.ORDERS").out()).contains("recovery has died", "restart"));
+                assertThat(console.attempt("show LP.ORDERS").out()).contains("recovery has died", "Restart the"));
         assertThat(console.attempt("check").out()).contains("ERROR RECOVERY_WAITS, a restart of the server");
-        assertThat(console.get("health").body()).contains("backstop-recovery", "restart");
+        assertThat(console.get("health").body()).contains("backstop-recovery").containsIgnoringCase("restart");
         assertThat(console.get("metrics").body())
                 .contains("backstop_recovery_waiting{resource=\"a restart of the server\"} 1");
         server.process().awaitOutput(RECOVERY_DIED);
