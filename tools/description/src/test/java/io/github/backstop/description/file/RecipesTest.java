@@ -97,7 +97,10 @@ class RecipesTest {
         spec.setResourceAdapter(adapter);
         spec.giveAll(settings);
         adapter.endpointActivation(bean, spec);
-        return Ports.awaitState(port.name(), settings.getOrDefault("initialState", "STARTED"));
+        ListenerPortMXBean deployed = Ports.awaitState(port.name(), settings.getOrDefault("initialState", "STARTED"));
+        // A port is also STOPPED before it has read its settings.
+        await().until(() -> !deployed.isStarting());
+        return deployed;
     }
 
     private void send(String body, String region) throws Exception {
