@@ -8,6 +8,8 @@ import com.ibm.mq.constants.CMQC;
 import com.ibm.mq.jakarta.connector.StandInFactory;
 import io.github.backstop.port.management.ListenerPortMXBean;
 import io.github.backstop.qmgr.call.GetOptions;
+import io.github.backstop.qmgr.record.RecordedCall;
+import io.github.backstop.qmgr.record.Recorder;
 import io.github.backstop.qmgr.record.Verb;
 import io.github.backstop.ra.BackstopActivationSpec;
 import io.github.backstop.ra.server.Ports;
@@ -40,8 +42,7 @@ class ExpiringRequestsTest extends IbmSite {
 
     /** Waits until the port has browsed to the end of the queue. */
     private void passHalfOfTheLifetime() {
-        await().until(() -> site.calls(Verb.MQGET).stream()
-                .anyMatch(call -> call.failed() && (call.options() & GetOptions.MARK_BROWSE_HANDLE) != 0));
+        await().until(() -> site.calls(Verb.MQGET).stream().anyMatch(call -> call.failed() && isBrowsers(call)));
         assertThat(service.processed).isEmpty();
         site.time().skip(Duration.ofMinutes(6));
     }
@@ -146,8 +147,8 @@ class ExpiringRequestsTest extends IbmSite {
         await().until(() -> site.queue("Q1").isSettledAt(1));
 
         site.queueManager().faults().fail(Verb.MQGET, "Q1", CMQC.MQRC_CONNECTION_BROKEN);
-        await().until(() -> site.calls(Verb.MQGET).stream().anyMatch(call ->
-                call.reason() == CMQC.MQRC_CONNECTION_BROKEN && (call.options() & GetOptions.MARK_BROWSE_HANDLE) != 0));
+        await().until(() -> site.calls(Verb.MQGET).stream()
+                .anyMatch(call -> call.reason() == CMQC.MQRC_CONNECTION_BROKEN && isBrowsers(call)));
         site.queueManager().faults().healAll();
         site.sendTo("queue:///Q1" + TEN_MINUTES, "two");
 
@@ -172,14 +173,25 @@ class ExpiringRequestsTest extends IbmSite {
         await().untilAsserted(() -> assertThat(site.bodies("Q1")).containsExactly("bad", "lasting"));
     }
 
-    /** A new wait reads the lifetimes anew. The queue manager's own time does not skip. */
+    /**
+     * Skips time only while the ports do nothing but browse, or the requests would expire in the middle of an attempt.
+     * A new wait reads the lifetimes anew, because the queue manager's own time does not skip.
+     */
     private void passTimeUntilProcessed(String... bodies) {
-        for (int minute = 0; minute < 50 && service.processed.size() < bodies.length; minute++) {
-            int gets = site.calls(Verb.MQGET).size();
-            await().until(() -> site.calls(Verb.MQGET).size() > gets + 1);
-            site.time().skip(Duration.ofMinutes(1));
+        Recorder recorder = site.queueManager().recorder();
+        for (int minutes = 0; minutes < 50 && service.processed.size() < bodies.length;) {
+            int before = recorder.calls().size();
+            await().until(() -> recorder.calls().size() > before + 4);
+            if (recorder.calls().stream().skip(before).allMatch(call -> call.failed() && isBrowsers(call))) {
+                site.time().skip(Duration.ofMinutes(1));
+                minutes++;
+            }
         }
         assertProcessedOnce(bodies);
+    }
+
+    private static boolean isBrowsers(RecordedCall call) {
+        return call.verb() == Verb.MQGET && (call.options() & GetOptions.MARK_BROWSE_HANDLE) != 0;
     }
 
     @Tag("adapter")
