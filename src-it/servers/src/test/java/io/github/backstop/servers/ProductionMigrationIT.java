@@ -103,8 +103,11 @@ class ProductionMigrationIT extends PayaraDomain {
         ServerProcess server = startDomain();
         try (server) {
             Stream.of("asadmin deploy --name backstop backstop.rar", "sh payara.sh", "sh payara-console.sh",
-                    "asadmin create-file-user --groups backstop-operator operator", "asadmin restart-domain",
-                    "asadmin deploy apps/shop.ear").forEach(this::inOutput);
+                    "asadmin create-file-user --groups backstop-operator operator", "asadmin restart-domain")
+                    .forEach(this::inOutput);
+            // Payara accepts a deployment while it is still loading the adapter, and then fails it.
+            server.awaitOutput("Loading application backstop done");
+            inOutput("asadmin deploy apps/shop.ear");
 
             booksEachMessageOnce();
             assertThat(shop.console(payara.httpPort()).run("check")).contains("Passed:", "for 1 port");
