@@ -32,6 +32,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What IBM's client gives the bean is the judge of what the console shows, finds and writes. */
+@Tag("slow")
 class CodePageMessagesTest extends Incident {
     private static final String EDIT = "backstop.messages.edit";
     private static final String UNICODE = "Müller 订单 😀";
@@ -83,7 +84,6 @@ class CodePageMessagesTest extends Incident {
     }
 
     @Test
-    @Tag("slow")
     void aDownloadIsUtf8AndCanBeUploadedAsItIs() throws Exception {
         System.setProperty(EDIT, "true");
         List<FailedMessage> rows = failAll("BOQ");
@@ -103,7 +103,6 @@ class CodePageMessagesTest extends Incident {
     }
 
     @Test
-    @Tag("slow")
     void aDeadLetterHasItsCause() throws Exception {
         queueManager.mqsc("ALTER QLOCAL(ORDERS) BOQNAME('')");
 
@@ -114,7 +113,6 @@ class CodePageMessagesTest extends Incident {
     /** IBM's client refuses a message whose MQRFH2 has an emoji that is not written by its number. */
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    @Tag("slow")
     void aMessageWithAnEmojiCanBeReceivedAfterThePortHasMovedIt(boolean details) throws Exception {
         failure = body -> new IllegalStateException("no 👍");
         activate("ORDERS", spec -> {
@@ -143,7 +141,6 @@ class CodePageMessagesTest extends Incident {
     }
 
     @Test
-    @Tag("slow")
     void propertiesInUtf16AreBigEndianInALittleEndianHeaderToo() throws Exception {
         byte[] folder = "<usr><name>Müller</name></usr>".getBytes(StandardCharsets.UTF_16BE);
         MQMessage message = Sender.message("MQHRF2", 1208, StructureOutput
@@ -183,7 +180,6 @@ class CodePageMessagesTest extends Incident {
     }
 
     @Test
-    @Tag("slow")
     void aSearchInAnotherCodePageConfirmsNoMaskedValue() throws Exception {
         rules.set("mask card-numbers");
         stoppedPort("ORDERS");
@@ -198,7 +194,6 @@ class CodePageMessagesTest extends Incident {
 
     /** Releases before 0.13.0 read this text with a yen sign, and stored its checksum with the job. */
     @Test
-    @Tag("slow")
     void aDeleteOfAnEarlierReleaseCanBeUndone() throws Exception {
         stoppedPort("ORDERS");
         sender.put("BOQ", TEXTS.get(0).message());

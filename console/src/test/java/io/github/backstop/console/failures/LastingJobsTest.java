@@ -18,6 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** One server with the embedded database. */
+@Tag("slow")
 class LastingJobsTest extends Incident {
     private static final String TRASH_QUEUE = "backstop.messages.trashQueue";
     private static final String TRASH_HOURS = "backstop.messages.trashHours";
@@ -34,7 +35,6 @@ class LastingJobsTest extends Incident {
     }
 
     @Test
-    @Tag("slow")
     void afterARestartAJobIsInterruptedWithItsCountsAndCanBeResumed() throws Exception {
         sender.put("BOQ", 2, i -> Sender.text("order " + i));
         List<String> ids = list(MessageQuery.ALL).stream().map(FailedMessage::messageId).toList();

@@ -26,6 +26,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A message and its history are found by each id that Backstop has printed for it, and only a whole one acts. */
+@Tag("slow")
 class OneHistoryTest extends Incident {
 
     private TestServer console;
@@ -78,7 +79,6 @@ class OneHistoryTest extends Incident {
     }
 
     @Test
-    @Tag("slow")
     void aLongerIdStillFindsItsMessageAfterAMoveButNoLongerActs() throws Exception {
         FailedMessage before = backedOut();
         run(request(Action.RESEND, ids(List.of(before)), ""));
@@ -91,7 +91,6 @@ class OneHistoryTest extends Incident {
     }
 
     @ParameterizedTest
-    @Tag("slow")
     @ValueSource(strings = {"/messages/%s/delete?place=DEAD_LETTER", "/dead-letters/%s/redrive",
         "/messages/%s/resend?place=DEAD_LETTER", "/queue-work?verb=move&queue=DLQ&target=OTHER&messageId=%s",
         "/queue-work?verb=delete&queue=DLQ&messageId=%s"})

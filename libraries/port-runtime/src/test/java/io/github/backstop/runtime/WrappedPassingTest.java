@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -84,6 +85,7 @@ class WrappedPassingTest extends RetryForFixture {
 
     /** The selectors of so many do not fit into one attempt, and each failure ends one. */
     @Test
+    @Tag("slow")
     void requestsThatFailHoldUpNoOthersAndAreForgottenWhenTheyExpire() {
         SimulatedQueue queue = wrapped();
         request(queue, "bad", 200);
@@ -100,6 +102,7 @@ class WrappedPassingTest extends RetryForFixture {
 
     @ParameterizedTest
     @MethodSource("causes")
+    @Tag("slow")
     void anOutageMovesNoMoreThanWithoutRequestsAndCallsTheBeanSparingly(Throwable cause) {
         SimulatedQueue quiet = wrapped();
         SimulatedQueue busy = wrapped();

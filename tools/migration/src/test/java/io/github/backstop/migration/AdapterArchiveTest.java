@@ -35,6 +35,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** An archive that was written for IBM's adapter is migrated without its server's configuration. */
+@Tag("slow")
 class AdapterArchiveTest {
     private static final String IBM = "wmq.jmsra.rar";
     private static final String CLEAN = "NOTHING_FOUND NOTHING_FOUND NOTHING_FOUND";
@@ -111,7 +112,6 @@ class AdapterArchiveTest {
 
     @ParameterizedTest
     @EnumSource(names = {"GLASSFISH", "OLDER_ANNOTATION"}, mode = EnumSource.Mode.EXCLUDE)
-    @Tag("slow")
     void failuresAreTreatedAsBesideAConfigurationThatOverridesNothing(BeanStyle style) throws Exception {
         Random random = new Random(style.name().hashCode());
         for (int round = 0; round < 25; round++) {
@@ -195,7 +195,6 @@ class AdapterArchiveTest {
 
     @ParameterizedTest
     @EnumSource
-    @Tag("slow")
     void anAddressOrAQueueInAnExpressionBecomesAVariable(BeanStyle style) throws IOException {
         for (String properties : List.of("destination=IN " + ADDRESS, "destination=${in} port=${env.PORT:1415}",
                 "destination=${in} useJNDI=true connectionNameList=${a}(1414),${b}(1414)",

@@ -9,6 +9,7 @@ import jakarta.jms.Queue;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -16,6 +17,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a new server or the adapter would refuse is mended, or is named in the verdict. */
+@Tag("slow")
 class StartableOutputTest {
     private static final String LIBERTY = """
             <server><featureManager><feature>wmqJmsClient-2.0</feature></featureManager>

@@ -23,6 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Generated edits of the file, with a kill or a refusal at each step of their installation. */
+@Tag("slow")
 class InstallFaultsTest {
     @TempDir
     Path directory;
@@ -103,7 +104,6 @@ class InstallFaultsTest {
 
     @ParameterizedTest
     @MethodSource("seeds")
-    @Tag("slow")
     void aKilledInstallationCanBeRepeated(long seed) throws Exception {
         boolean killed = true;
         for (int step = 0; killed; step++) {
@@ -173,7 +173,6 @@ class InstallFaultsTest {
     }
 
     @Test
-    @Tag("slow")
     void aKilledFirstInstallationCanBeRepeated() throws Exception {
         boolean killed = true;
         for (int step = 0; killed; step++) {
