@@ -204,7 +204,7 @@ final class MarkingFinder implements Finder, MarkedQueue<MessageReference, Excep
         if (!loop.requeue().holdsBack(message)) {
             return Removal.NOT_DUE;
         } else if (mayBeUnselected(message) && !loop.lastDeliveries().contains(message)
-                && !selecting.isKnownAsSelected(message)) {
+                && selecting.selection(message) != BaseSelection.SELECTED) {
             return Removal.NEEDS_SESSION;
         }
         return loop.isAdmitting() && loop.requeue().moveHeldBack(message) == MoveOutcome.MOVED ? Removal.DONE

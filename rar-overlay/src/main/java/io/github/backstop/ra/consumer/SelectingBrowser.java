@@ -3,17 +3,13 @@ package io.github.backstop.ra.consumer;
 
 import com.ibm.mq.MQException;
 import com.ibm.mq.constants.CMQC;
-import io.github.backstop.connector.move.MessageName;
 import io.github.backstop.connector.move.MessageReference;
-import io.github.backstop.connector.move.QueueCursor;
 import io.github.backstop.ra.inbound.DeliveryLoop;
 import io.github.backstop.ra.inbound.DescriptorBrowser;
 import io.github.backstop.ra.inbound.Fetch;
 import io.github.backstop.ra.inbound.JmsLookup;
 import io.github.backstop.ra.inbound.MigrationMode;
 import io.github.backstop.ra.inbound.SelectorCheck;
-import io.github.backstop.ra.mq.MqFailure;
-import io.github.backstop.ra.support.AdapterMessage;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
 import jakarta.jms.QueueBrowser;
@@ -24,7 +20,6 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.Enumeration;
 import java.util.HashSet;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -60,6 +55,7 @@ final class SelectingBrowser {
     private final Arrivals arrivals; // null if the JMS browser shows backed-out messages too
     private final JmsLookup lookup;
     private final SelectorCheck check;
+    private final int threshold;
     /** The tokens of backed-out messages that the selector does not match. */
     private final Set<String> foreign = new HashSet<>();
     private final UnwantedMessages unwanted; // null if what is not selected stays
@@ -90,8 +86,9 @@ final class SelectingBrowser {
         lookup = new JmsLookup(loop.connection().createSession(false, Session.AUTO_ACKNOWLEDGE),
                 loop.source().queue().queue());
         unwanted = loop.settings().messageRetention() ? null : new UnwantedMessages(loop, marks, lookup, selectors);
-        int limit = arrivals == null ? avoidedThreshold(loop) : 1;
-        passSelector = limit == 0 ? loop.source().selector() : JmsLookup.below(limit, loop.source().selector());
+        threshold = avoidedThreshold(loop);
+        int limit = arrivals == null ? threshold : 1;
+        passSelector = JmsLookup.below(limit, loop.source().selector());
         try {
             beginPass();
         } catch (JMSException e) {
@@ -111,6 +108,18 @@ final class SelectingBrowser {
     /** Returns BOTHRESH, or 0 if the browser cannot leave out the messages that have reached it. */
     private static int avoidedThreshold(DeliveryLoop loop) throws JMSException {
         return MigrationMode.isOn(loop.connection()) ? 0 : loop.source().queue().origin().knownThreshold();
+    }
+
+    /**
+     * Returns the backout count from which a JMS browse for a message must leave it out, or 0. Another server can
+     * take the message to BOTHRESH between two of the port's calls.
+     */
+    private int limit(int seenCount) {
+        return seenCount < threshold && !check.isFaulty() ? threshold : 0;
+    }
+
+    private String belowLimit(MessageReference message) {
+        return JmsLookup.below(limit(message.backoutCount()), loop.source().selector());
     }
 
     /** Returns the next selected message, marked, or null after at most about that long. */
@@ -169,13 +178,12 @@ final class SelectingBrowser {
             return false;
         }
         String id = message.messageId();
-        String selector = loop.source().selector();
         if (!loop.mode().isTimed() || loop.failures().states().hasId(id)
                 || loop.source().queue().origin().isKnownAsPoison(message.backoutCount())) {
             return true; // its get applies the selector
         } else if (check.findsFault(id, true)) {
             return selectsFirst(message) || isUnreadable(message);
-        } else if (!check.matchesIds() || !lookup.showsNone(id, selector) || isUnreadable(message)) {
+        } else if (!check.matchesIds() || !lookup.showsNone(id, belowLimit(message)) || isUnreadable(message)) {
             return true;
         }
         if (foreign.size() >= MOST_FOREIGN) {
@@ -221,20 +229,8 @@ final class SelectingBrowser {
         return message.equals(offered) || (arrivals != null && message.backoutCount() > 0);
     }
 
-    /** Asks the queue manager itself, because IBM's JMS classes would move a message that is at BOTHRESH. */
-    boolean isKnownAsSelected(MessageReference message) {
-        byte[] id = new MessageName(message.messageId(), "").bytes();
-        try (QueueCursor selected =
-                QueueCursor.selecting(marks.connection(), loop.source().queue().name(), loop.source().selector())) {
-            while (selected.next(id, 0, 0).isPresent()) {
-                if (HexFormat.of().formatHex(selected.currentToken()).equals(message.token())) {
-                    return true;
-                }
-            }
-        } catch (MQException e) { // the session's get applies the selector, and reports what lasts
-            AdapterMessage.PROVIDER_ERROR.debug(loop.source().port(), MqFailure.of(e).text());
-        }
-        return false;
+    BaseSelection selection(MessageReference message) {
+        return BaseSelection.ask(loop.source(), marks.connection(), message, loop.source().selector());
     }
 
     /** Returns whether the message is the first with its id and count that the port's selector matches. */
@@ -265,9 +261,12 @@ final class SelectingBrowser {
                 offered = suspect;
                 return suspect;
             }
-            if (isUnreadable(suspect)) {
+            // With a limit, the browse is more than an id, so the queue manager may have to read the queue for it.
+            boolean unselected = limit(suspect.backoutCount()) > 0
+                    && selection(suspect) == BaseSelection.NOT_SELECTED;
+            if (!unselected && isUnreadable(suspect)) {
                 // A get would take a selected message with the same id first; then this one is examined again later.
-                if (!lookup.shows(1, suspect.messageId(), loop.source().selector())) {
+                if (!lookup.shows(1, suspect.messageId(), belowLimit(suspect))) {
                     offered = suspect;
                     return suspect;
                 }
@@ -276,7 +275,7 @@ final class SelectingBrowser {
             }
         }
         if (unwanted != null) {
-            unwanted.takeAway();
+            unwanted.takeAway(limit(0));
         }
         if (postponed) {
             loop.pause(wait);
@@ -303,8 +302,11 @@ final class SelectingBrowser {
 
     /** Also true behind an unreadable message with the same id, which costs no more than a get. */
     private boolean isUnreadable(MessageReference message) throws JMSException, MQException {
-        List<MessageReference> sameId = leftovers.withId(message.messageId());
-        return sameId.contains(message) && !lookup.shows(sameId.indexOf(message) + 1, message.messageId(), null)
+        int limit = limit(message.backoutCount());
+        List<MessageReference> sameId = leftovers.withId(message.messageId()).stream()
+                .filter(other -> limit == 0 || other.backoutCount() < limit).toList();
+        return sameId.contains(message)
+                && !lookup.shows(sameId.indexOf(message) + 1, message.messageId(), JmsLookup.below(limit, null))
                 && message.equals(leftovers.find(message, CMQC.MQGMO_NONE));
     }
 

@@ -35,7 +35,8 @@ record UnwantedMessages(DeliveryLoop loop, DescriptorBrowser marks, JmsLookup lo
     /** With a condition beside the id, the queue manager compares the id as it does beside a consumer's selector. */
     private static final String ANY_MESSAGE = "JMSPriority IS NULL OR JMSPriority IS NOT NULL";
 
-    void takeAway() throws MQException, JMSException {
+    /** @param threshold BOTHRESH, at which a JMS browser would move a message; 0 if it cannot leave those out */
+    void takeAway(int threshold) throws MQException, JMSException {
         Set<String> candidates = new LinkedHashSet<>();
         marks.list(null, CMQC.MQGMO_UNMARKED_BROWSE_MSG, MOST).forEach(message -> candidates.add(message.messageId()));
         Optional<List<String>> wanted = selectors.get();
@@ -44,12 +45,12 @@ record UnwantedMessages(DeliveryLoop loop, DescriptorBrowser marks, JmsLookup lo
         }
         for (String selector : wanted.get()) {
             if (!candidates.isEmpty()) {
-                dropSelected(selector, candidates);
+                dropSelected(JmsLookup.below(threshold, selector), candidates);
             }
         }
         for (String id : candidates) {
             List<MessageReference> messages = marks.withId(id);
-            if (!messages.isEmpty() && loop.isAdmitting() && areUnwanted(id, messages)) {
+            if (!messages.isEmpty() && loop.isAdmitting() && areUnwanted(id, messages, threshold)) {
                 messages.forEach(loop.requeue()::moveUnwanted);
             }
         }
@@ -65,21 +66,31 @@ record UnwantedMessages(DeliveryLoop loop, DescriptorBrowser marks, JmsLookup lo
         }
     }
 
-    private boolean areUnwanted(String id, List<MessageReference> messages) throws JMSException, MQException {
+    private boolean areUnwanted(String id, List<MessageReference> messages, int threshold)
+            throws JMSException, MQException {
         // asked again: a port that has started since must find its messages
         Optional<List<String>> wanted = selectors.get();
         if (wanted.isEmpty()) {
             return false;
         }
+        List<MessageReference> poison = messages.stream()
+                .filter(message -> threshold > 0 && message.backoutCount() >= threshold).toList();
+        // One at the threshold that nobody selects is left to the browser, or it would stay for ever.
+        int limit = poison.isEmpty() ? threshold : 0;
         for (String selector : wanted.get()) {
-            if (!lookup.showsNone(id, selector)) {
+            if (poison.stream().anyMatch(message -> mayBeSelected(message, selector))
+                    || !lookup.showsNone(id, JmsLookup.below(limit, selector))) {
                 return false;
             }
         }
-        if (!lookup.shows(messages.size(), id, ANY_MESSAGE)) {
+        if (!lookup.shows(messages.size(), id, JmsLookup.below(limit, ANY_MESSAGE))) {
             SelectorCheck.of(loop).findsFault(id, false); // warns if the selectors are the reason
             return false;
         }
         return marks.withId(id).equals(messages);
+    }
+
+    private boolean mayBeSelected(MessageReference message, String selector) {
+        return BaseSelection.ask(loop.source(), marks.connection(), message, selector) != BaseSelection.NOT_SELECTED;
     }
 }

@@ -43,7 +43,7 @@ public record JmsLookup(Session session, Queue queue) {
      * @param byId false on a z/OS shared queue without an index, which refuses a get by id
      */
     public static String selector(Choice choice, String condition, boolean byId) {
-        String selector = choice.below() == 0 ? condition : below(choice.below(), condition);
+        String selector = below(choice.below(), condition);
         if (!choice.except().isEmpty()) {
             selector = both(choice.except().entrySet().stream().map(id -> except(id.getKey(), id.getValue()))
                     .collect(Collectors.joining(" AND ")), selector);
@@ -54,9 +54,12 @@ public record JmsLookup(Session session, Queue queue) {
     /**
      * Returns a selector for the messages below BOTHRESH that meet the condition, which may be null. A queue manager
      * that takes the field for an unknown property selects every message, not none.
+     *
+     * @param threshold 0 for none, which leaves the condition as it is
      */
     public static String below(int threshold, String condition) {
-        return both("(%1$s IS NULL OR %1$s < ".formatted(BACKOUT_COUNT) + threshold + ")", condition);
+        return threshold == 0 ? condition
+                : both("(%1$s IS NULL OR %1$s < ".formatted(BACKOUT_COUNT) + threshold + ")", condition);
     }
 
     private static String except(String messageId, int fromCount) {

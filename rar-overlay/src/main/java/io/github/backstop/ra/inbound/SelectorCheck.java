@@ -36,6 +36,11 @@ public record SelectorCheck(String port, MqConnections connections, PortQueue qu
                 AdapterMessage.PROVIDER_ERROR.debug(port, MqFailure.of(e).text());
             }
         }
+        return isFaulty();
+    }
+
+    /** Returns whether selectors have been seen to fail, without trying them. */
+    public boolean isFaulty() {
         return queue.origin().selectors() == SelectorSupport.FAULTY;
     }
 
@@ -88,7 +93,7 @@ public record SelectorCheck(String port, MqConnections connections, PortQueue qu
     }
 
     private void faulty(String how) {
-        if (queue.origin().selectors() != SelectorSupport.FAULTY) {
+        if (!isFaulty()) {
             queue.origin().foundSelectors(SelectorSupport.FAULTY);
             InboundLog.FAULTY_SELECTORS.log(port, how);
         }

@@ -110,7 +110,7 @@ public final class TrialQueue {
         }
         int threshold = faulty ? 0 : queue.origin().knownThreshold(); // a JMS browser moves a message at BOTHRESH
         return queue.origin().side(check.connections()).browse(session -> new JmsLookup(session, queue.queue())
-                .search(threshold == 0 ? selector : JmsLookup.below(threshold, selector), ends));
+                .search(JmsLookup.below(threshold, selector), ends));
     }
 
     /** The id alone works on any queue manager, but only for the first message that has it. */

@@ -42,7 +42,7 @@ class ExpiringRequestsTest extends IbmSite {
 
     /** Waits until the port has browsed to the end of the queue. */
     private void passHalfOfTheLifetime() {
-        await().until(() -> site.calls(Verb.MQGET).stream().anyMatch(call -> call.failed() && isBrowsers(call)));
+        await().until(() -> site.calls(Verb.MQGET).stream().anyMatch(call -> call.failed() && isExpiryBrowse(call)));
         assertThat(service.processed).isEmpty();
         site.time().skip(Duration.ofMinutes(6));
     }
@@ -148,7 +148,7 @@ class ExpiringRequestsTest extends IbmSite {
 
         site.queueManager().faults().fail(Verb.MQGET, "Q1", CMQC.MQRC_CONNECTION_BROKEN);
         await().until(() -> site.calls(Verb.MQGET).stream()
-                .anyMatch(call -> call.reason() == CMQC.MQRC_CONNECTION_BROKEN && isBrowsers(call)));
+                .anyMatch(call -> call.reason() == CMQC.MQRC_CONNECTION_BROKEN && isExpiryBrowse(call)));
         site.queueManager().faults().healAll();
         site.sendTo("queue:///Q1" + TEN_MINUTES, "two");
 
@@ -182,7 +182,7 @@ class ExpiringRequestsTest extends IbmSite {
         for (int minutes = 0; minutes < 50 && service.processed.size() < bodies.length;) {
             int before = recorder.calls().size();
             await().until(() -> recorder.calls().size() > before + 4);
-            if (recorder.calls().stream().skip(before).allMatch(call -> call.failed() && isBrowsers(call))) {
+            if (recorder.calls().stream().skip(before).allMatch(call -> call.failed() && isExpiryBrowse(call))) {
                 site.time().skip(Duration.ofMinutes(1));
                 minutes++;
             }
@@ -190,7 +190,7 @@ class ExpiringRequestsTest extends IbmSite {
         assertProcessedOnce(bodies);
     }
 
-    private static boolean isBrowsers(RecordedCall call) {
+    private static boolean isExpiryBrowse(RecordedCall call) {
         return call.verb() == Verb.MQGET && (call.options() & GetOptions.MARK_BROWSE_HANDLE) != 0;
     }
 

@@ -14,7 +14,8 @@ import java.util.function.UnaryOperator;
 public final class Wire extends Relay {
     private final AtomicLong transfersLeft = new AtomicLong();
     private final Set<Socket> silenced = ConcurrentHashMap.newKeySet();
-    private volatile Runnable atCut;
+    private volatile Runnable atTransfer;
+    private volatile boolean cuts;
     private volatile boolean silent;
     private volatile UnaryOperator<byte[]> rewrite = UnaryOperator.identity();
 
@@ -30,7 +31,15 @@ public final class Wire extends Relay {
 
     /** Loses that transfer from now, counted from 1 in both directions, runs the action and ends all connections. */
     public void cutAt(int transfer, Runnable action) {
-        atCut = action;
+        atTransfer = action;
+        cuts = true;
+        transfersLeft.set(transfer);
+    }
+
+    /** Holds that transfer from now, counted from 1 in both directions, until the action has run. */
+    public void holdAt(int transfer, Runnable action) {
+        atTransfer = action;
+        cuts = false;
         transfersLeft.set(transfer);
     }
 
@@ -59,8 +68,11 @@ public final class Wire extends Relay {
     protected Hook hook() {
         return pipe -> {
             byte[] bytes = pipe.read();
-            if (transfersLeft.decrementAndGet() == 0) {
-                atCut.run();
+            boolean due = transfersLeft.decrementAndGet() == 0;
+            if (due) {
+                atTransfer.run();
+            }
+            if (due && cuts) {
                 cut();
             } else if (!silent && !silenced.contains(pipe.from())) {
                 pipe.write(rewrite.apply(bytes));

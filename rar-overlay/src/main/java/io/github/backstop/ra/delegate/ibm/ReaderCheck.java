@@ -57,7 +57,7 @@ final class ReaderCheck {
             return firstUnmarked();
         }
         int threshold = own.origin().rule(manager).threshold();
-        return selected.first(threshold == 0 ? own.selector : JmsLookup.below(threshold, own.selector))
+        return selected.first(JmsLookup.below(threshold, own.selector))
                 .map(SelectedMessages.Found::id);
     }
 
